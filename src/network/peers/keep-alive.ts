@@ -1,4 +1,5 @@
 import { smallClusterSize } from '../../raft/small-cluster.ts';
+import { systemClock, untilNextBeatMs } from '../../system/clock.ts';
 import type { FramedStream } from '../transport/framed-stream.ts';
 
 interface SilenceListener {
@@ -177,6 +178,8 @@ export class KeepAlive {
   }
 
   #nextTick(): NodeJS.Timeout {
-    return setTimeout(() => this.#onTick(), this.#isResting ? this.#restingMs : keepAliveMs);
+    // A resting stream ticks on a whole second, together with the member's other timers.
+    const restingMs = this.#restingMs - keepAliveMs + untilNextBeatMs(systemClock, keepAliveMs);
+    return setTimeout(() => this.#onTick(), this.#isResting ? restingMs : keepAliveMs);
   }
 }
