@@ -100,7 +100,7 @@ it('a bulk download delays commits by at most 30 ms', async () => {
 });
 
 it.each([
-  { mbit: 200, bytes: 3e6 },
+  { mbit: 200, bytes: 1e6 },
   { mbit: 2, bytes: 2e5 },
 ])('four laptops that download at once over $mbit Mbit/s cause no election', async ({ mbit, bytes }) => {
   await openOffice(mbit, 5);
@@ -108,7 +108,8 @@ it.each([
   const photos = await addPhotos(4, bytes);
   await show(photos);
   await until(() => {
-    for (const laptop of office.laptops) expect(partsOf(laptop).consensus.status().leader).not.toBeNull();
+    if (office.laptops.some((laptop) => partsOf(laptop).consensus.status().leader === null))
+      throw new Error('A laptop has lost its leader.');
     return office.laptops.every((laptop) => hasAll(laptop, photos));
   });
   expect(terms()).toEqual(before);

@@ -10,7 +10,7 @@ export interface OpenRequest {
 
 const minBytes = 16 * 1024;
 /** Each chunk costs CPU time, but with only a few large ones, the link would sit idle whenever one of them is late. */
-const maxChunkBytes = 48 * 1024;
+const maxChunkBytes = 40 * 1024;
 const minChunksInWindow = 3;
 const maxBytes = maxChunkBytes * networkLimits.openImageRequests;
 /** How much a download may add to the round-trip time, of which a commit on a follower takes two. */
