@@ -73,9 +73,9 @@ async function typeUntil(note: string, isDone: () => boolean): Promise<number> {
 }
 
 it.each([
-  { mbit: 200, delayMs: 5, count: 10, bytes: 3e6, share: 0.85 },
+  { mbit: 200, delayMs: 5, count: 30, bytes: 1e6, share: 0.85 },
   { mbit: 200, delayMs: 5, count: 100, bytes: 2e5, share: 0.85 },
-  { mbit: 50, delayMs: 20, count: 5, bytes: 3e6, share: 0.75 },
+  { mbit: 50, delayMs: 20, count: 15, bytes: 1e6, share: 0.75 },
   { mbit: 2, delayMs: 5, count: 3, bytes: 5e5, share: 0.95 },
 ])(
   '$count photos fill a link of $mbit Mbit/s with a delay of $delayMs ms',

@@ -19,8 +19,8 @@ const shortQueueMs = 8;
 const smallWindow = { bytes: 128 * 1024, queueMs: 50 };
 /** If even the smallest window queues for this long, the network is congested, and each chunk is followed by a pause. */
 const longQueueMs = 200;
-/** Requests are paced as if the queue were this much shorter, which leaves the window room to grow. */
-const pacedShareOfQueue = 0.65;
+/** Requests are paced as if there were only this share of the queue, which leaves the window room to grow. */
+const pacedShareOfQueue = 0.5;
 
 /**
  * Limits the bytes of attachments that are requested but not yet received. Too few leave the link idle, and too many queue
