@@ -14,13 +14,13 @@ const maxChunkBytes = 40 * 1024;
 const minChunksInWindow = 3;
 const maxBytes = maxChunkBytes * networkLimits.openImageRequests;
 /** How much a download may add to the round-trip time, of which a commit on a follower takes two. */
-const shortQueueMs = 8;
+const shortQueueMs = 10;
 /** A slow or lossy link may queue for longer, because TCP repairs a loss quickly only if more packets follow. */
 const smallWindow = { bytes: 128 * 1024, queueMs: 50 };
 /** If even the smallest window queues for this long, the network is congested, and each chunk is followed by a pause. */
 const longQueueMs = 200;
 /** Requests are paced as if there were only this share of the queue, which leaves the window room to grow. */
-const pacedShareOfQueue = 0.5;
+const pacedShareOfQueue = 0.65;
 
 /**
  * Limits the bytes of attachments that are requested but not yet received. Too few leave the link idle, and too many queue
