@@ -1,4 +1,7 @@
-/** A Word file, reduced to what a note can show. Its *original* text is the text with all tracked changes rejected. */
+/**
+ * A Word file, reduced to what a note can show. Its *original* text is the text with all tracked changes rejected.
+ * It is read straight from the XML, because converting through HTML would lose who inserted or deleted each run.
+ */
 import type { WordSimplification } from '../../api/import-export/word-import.ts';
 import type { ColumnAlignment, Item, Picture, Run } from '../../markdown/writing/content.ts';
 import type { PendingPicture } from '../pending-pictures.ts';
