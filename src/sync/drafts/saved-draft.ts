@@ -1,4 +1,12 @@
-/** A draft on disk: a whole version, followed by small records. The first byte of a record is its kind. */
+/**
+ * A draft on disk: a whole version, followed by small records. The first byte of a record is its kind.
+ *
+ *     1 whole   the encoded draft (stamps/encoding.ts)
+ *     2 delta   the difference between its encoding and the previous version's (byte-delta.ts)
+ *     3 steps   JSON rows of [writer, step, editor, sequence, atMs, changes, authors?, pairsWithoutComments?]
+ *
+ * A step records whether its writer ignored comments when pairing lines, so that replaying it gives the same line IDs.
+ */
 import type { ChangeSet } from '@codemirror/state';
 import { decodeDraft, draftLimits, encodeDraft } from '../../notes/stamps/encoding.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';

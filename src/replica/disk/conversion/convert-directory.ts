@@ -1,5 +1,5 @@
 /**
- * Converts a 0.1 data directory (docs/development/storage.md, "The upgrade from 0.1"). Every step is idempotent, so the
+ * Converts a 0.1 data directory (docs/development/storage.md, "Upgrading from 0.1"). Every step is idempotent, so the
  * conversion resumes after a crash. The original files are kept.
  */
 import { basename, join } from 'node:path';
