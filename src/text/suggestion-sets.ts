@@ -1,6 +1,8 @@
 /** Which suggestions can, or must, be decided together. */
+import { keepsContinuedWords } from './continued-words.ts';
 import { groupHalves } from './suggestion-halves.ts';
 import { differingWords, disjointSuggestions, type Suggestion } from './suggestions.ts';
+import { wordsOf } from './tokens.ts';
 
 /** Maps each of a note's suggestions to those that are decided with it, including itself. */
 export function linkedSuggestions<Each extends Omit<Suggestion, 'changes'>>(
@@ -21,8 +23,8 @@ export function withOtherHalves(chosen: readonly Suggestion[], all: readonly Sug
 }
 
 /**
- * Returns the suggestions that can all be accepted together. The insertions come last, because they fit beside whatever
- * the others leave. Half of a move or footnote is left out if its other half is.
+ * Returns the suggestions that can all be accepted together. The insertions come last, because they fit beside the words
+ * that the others leave. Half of a move or footnote is left out if its other half is.
  *
  * @param candidates limits the choice to some of the suggestions
  */
@@ -42,6 +44,7 @@ export function compatibleSuggestions(
   const replacements = disjointSuggestions(current.filter((each) => !isInsertion(each)));
   const insertions = new Map<string, Suggestion>();
   for (const each of current.filter(isInsertion)) {
+    if (replacements.some((replacement) => displaces(replacement, each))) continue;
     const key = `${each.changes[0]?.from} ${each.changes[0]?.insert}`;
     if (!insertions.has(key)) insertions.set(key, each);
   }
@@ -49,3 +52,16 @@ export function compatibleSuggestions(
 }
 
 const isInsertion = ({ changes }: Suggestion): boolean => changes.some(({ insertion }) => insertion !== null);
+
+/** Whether a replacement removes the words that an insertion continues. Swapping one word for another keeps the sentence. */
+function displaces(replacement: Suggestion, { changes }: Suggestion): boolean {
+  return changes.some(({ insertion, passage }) => {
+    const overlaps = replacement.changes.some(({ from, to }) => from < passage.to && passage.from < to);
+    if (insertion === null || !overlaps) return false;
+    const { from, to, insert } = differingWords(replacement);
+    const removed = replacement.before.slice(from, to);
+    if (wordsOf(removed).length === 1 && wordsOf(insert).length === 1) return false;
+    const { quoted } = insertion;
+    return !keepsContinuedWords(insertion, quoted.includes(removed) ? quoted.replace(removed, () => insert) : insert);
+  });
+}

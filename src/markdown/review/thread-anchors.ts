@@ -6,6 +6,7 @@ import { ChangeSet, type ChangeSpec } from '@codemirror/state';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { marksOfPlace, threadsOf, type CommentThread } from '../../text/comment-threads.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
+import { SuggestedSentence } from '../../text/suggested-sentence.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { findPassage, SearchableText } from './find-passage.ts';
 
@@ -36,24 +37,40 @@ export function anchorsIn(note: CommentFreeText): Anchors {
 
 /**
  * Returns a change to the source of `note` that moves displaced threads back to their passages, if those still exist.
+ * A suggestion that has ended up in another sentence gets an empty passage, which makes it outdated.
  *
  * @param copies what to do with a thread that is on its passage but also elsewhere, as in the versions of a conflict
  */
 export function reattachThreads(note: CommentFreeText, anchors: Anchors, copies: 'keep' | 'remove'): ChangeSet {
   const version = new SearchableText(note.text);
   const moves: Move[] = [];
-  for (const [comment, thread] of threadsByFirstComment(note)) {
-    const anchor = anchors.get(comment);
+  const detachments: ChangeSpec[] = [];
+  for (const thread of threadsByFirstComment(note).values()) {
+    // Two wordings of a suggestion can both survive the deletion of its line.
+    const anchor = thread.comments.map(({ source }) => anchors.get(source)).find((each) => each !== undefined);
+    if (anchor === undefined) continue;
+    const sentence = SuggestedSentence.of(thread, anchor.version.text, anchor);
+    const [place] = thread.places;
+    const mapped = bareRange(note, place);
     // Resolving a thread removes its highlight, even if a concurrent edit keeps one of its comments.
-    const wasResolved = thread.places.every(({ tail }) => tail[0]?.type !== 'end');
-    if (anchor === undefined || wasResolved) continue;
-    const ranges = thread.places.map((place) => bareRange(note, place));
+    if (thread.places.every(({ tail }) => tail[0]?.type !== 'end')) {
+      const quoted = { from: mapped.to - anchor.passage.length, to: mapped.to };
+      const isBesideTwin =
+        note.text.endsWith(anchor.passage, mapped.to) && sentence?.isWhollyAround(note.text, quoted) === false;
+      if (isBesideTwin) detachments.push({ from: place.to, insert: passageStart(null) + passageEnd });
+      continue;
+    }
+    const ranges = thread.places.map((each) => bareRange(note, each));
     const isOnPassage = ({ from, to }: SourceRange): boolean => note.text.slice(from, to) === anchor.passage;
-    if (copies === 'keep' ? ranges.some(isOnPassage) : ranges.every(isOnPassage)) continue;
-    const target = findPassage(anchor, anchor.version, version, bareRange(note, thread.places[0]));
-    if (target !== null) moves.push({ ...target, thread });
+    const isRewritten =
+      ranges.length === 1 && mapped.from < mapped.to && sentence?.isRewrittenAround(note.text, mapped) === true;
+    if (!isRewritten && (copies === 'keep' ? ranges.some(isOnPassage) : ranges.every(isOnPassage))) continue;
+    const target = findPassage(anchor, anchor.version, version, mapped);
+    if (target !== null && sentence?.isWhollyAround(note.text, target) !== false) moves.push({ ...target, thread });
+    else if (isRewritten && place.start !== null)
+      detachments.push({ from: place.start.from, to: place.start.to }, { from: place.to, insert: place.start.source });
   }
-  return ChangeSet.of(changesFor(moves, note), note.sourceLength);
+  return ChangeSet.of([detachments, changesFor(moves, note)], note.sourceLength);
 }
 
 function changesFor(moves: readonly Move[], note: CommentFreeText): ChangeSpec[] {

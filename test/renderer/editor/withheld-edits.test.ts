@@ -116,7 +116,7 @@ it('a new line that is accepted in place of its emptied heading is not suggested
   expect(ana.text).toBe('Plan\nPack tents');
 });
 
-it('an insertion stays out of the phrase that replaces both of its neighbours', async () => {
+it('an insertion is outdated if a phrase replaces both of its neighbours', async () => {
   const review = await LiveReview.of(plan);
   const { mia, ana } = review;
   mia.clickAfter('the ').type('big');
@@ -126,7 +126,7 @@ it('an insertion stays out of the phrase that replaces both of its neighbours', 
   mia.type(' red ');
   await review.wait(2_000);
   acceptAll(ana.keys.view);
-  expect(ana.text).toBe(plan.replace('the old', 'our new big red'));
+  expect([ana.text, review.wordings]).toEqual([plan.replace('the old', 'our new'), [['the', 'the big red']]]);
 });
 
 it.each([

@@ -108,14 +108,14 @@ describe.each(['resume', 'reconnect', 'reload'] as const)('if a reviewer’s pag
     expect([await review.acceptAll(), await review.outcomes()]).toEqual([plan.replace(list, wanted), ['accepted']]);
   });
 
-  it('new words can be accepted although the host deletes their paragraph', async () => {
+  it('new words arrive outdated if the host deletes their paragraph', async () => {
     const review = await reviewing();
     review.page.stall();
     review.typeAfter('25', ' or 50');
     await review.pause();
     await review.replace('The dose is 25 mg.', '');
     await review.goOnline(ending);
-    expect(await review.acceptAll()).toBe(plan.replace('The dose is 25 mg.', 'or 50'));
+    expect(await review.listed()).toMatchObject([{ after: '25 or 50', isOutdated: true }]);
   });
 
   it.each(['accept', 'reject'] as const)(
