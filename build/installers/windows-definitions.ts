@@ -16,7 +16,7 @@ export async function writeWindowsDefinitions({
   for (const entry of await readdir(appOutDir, { recursive: true, withFileTypes: true })) {
     (entry.isDirectory() ? folders : files).push(path.relative(appOutDir, path.join(entry.parentPath, entry.name)));
   }
-  const innermostFirst = folders.sort().reverse();
+  const innermostFirst = folders.toSorted().reverse();
   const lines = [
     `!define RAFTPAD_FIREWALL_RULE "${windowsFirewallRule.name}"`,
     `!define RAFTPAD_FIREWALL_SCOPE "${windowsFirewallRule.remoteAddresses}"`,
@@ -24,6 +24,9 @@ export async function writeWindowsDefinitions({
     ...files.sort().map((file) => `  Delete ${installedPath(file)}`),
     // Without /r, RMDir removes only an empty folder.
     ...innermostFirst.map((folder) => `  RMDir ${installedPath(folder)}`),
+    '!macroend',
+    '!macro sharePackedFiles',
+    ...[...folders.sort(), ...files].map((each) => `  !insertmacro letSandboxRead ${installedPath(each)}`),
     '!macroend',
   ];
   await writeFile(path.join(outDir, 'definitions.nsh'), `${lines.join('\n')}\n`);

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { writeWindowsDefinitions } from '../../build/installers/windows-definitions.ts';
 import { projectDirectory } from '../../build/project.ts';
 
-it('the Windows uninstaller deletes the packed files by name, and then only empty folders', async () => {
+async function definitionsOfPackedApp(): Promise<string> {
   const outDir = await mkdtemp(join(tmpdir(), 'raftpad-installer-'));
   onTestFinished(() => rm(outDir, { recursive: true }));
   const appOutDir = join(outDir, 'win-unpacked');
@@ -14,8 +14,26 @@ it('the Windows uninstaller deletes the packed files by name, and then only empt
     await writeFile(join(appOutDir, file), '');
   }
   await writeWindowsDefinitions({ appOutDir, outDir });
+  return readFile(join(outDir, 'definitions.nsh'), 'utf8');
+}
 
-  const definitions = await readFile(join(outDir, 'definitions.nsh'), 'utf8');
+it('the Windows installer lets the sandbox read the packed files, and no others in their folder', async () => {
+  const shared = (await definitionsOfPackedApp()).match(/(?<=letSandboxRead ).*/g);
+  expect(shared).toEqual([
+    String.raw`"$INSTDIR\resources"`,
+    String.raw`"$INSTDIR\resources\deep"`,
+    String.raw`"$INSTDIR\Raftpad.exe"`,
+    String.raw`"$INSTDIR\resources\deep\$$1.pak"`,
+    String.raw`"$INSTDIR\resources\elevate.exe"`,
+  ]);
+  const script = await readFile(join(projectDirectory, 'build/installers/windows/installer.nsh'), 'utf8');
+  expect(/!macro customInstall\n[^]*?!macroend/.exec(script)?.[0]).toContain('!insertmacro sharePackedFiles');
+  // Neither `/T` nor `(OI)(CI)`, which would reach the user's files.
+  expect(script.match(/(?<=icacls\.exe" ).*(?=')/g)).toEqual(['"${PATH}" /grant *S-1-15-2-1:(RX)']);
+});
+
+it('the Windows uninstaller deletes the packed files by name, and then only empty folders', async () => {
+  const definitions = await definitionsOfPackedApp();
   expect(definitions.match(/(Delete|RMDir) .*/g)).toEqual([
     String.raw`Delete "$INSTDIR\Raftpad.exe"`,
     String.raw`Delete "$INSTDIR\resources\deep\$$1.pak"`,

@@ -94,7 +94,16 @@ Var pid
 !define RAFTPAD_UNBLOCK 'set "RAFTPAD=${RAFTPAD_EXE}" & "$SYSDIR\WindowsPowerShell\v1.0\powershell.exe" -NoProfile -NonInteractive -Command "Get-NetFirewallApplicationFilter -Program $$env:RAFTPAD | Get-NetFirewallRule | Where-Object Action -eq Block | Remove-NetFirewallRule"'
 !define RAFTPAD_ALLOW 'netsh advfirewall firewall add rule name=${RAFTPAD_FIREWALL_RULE} dir=in action=allow program="${RAFTPAD_EXE}" remoteip=${RAFTPAD_FIREWALL_SCOPE}'
 
+; Electron aborts if its sandbox cannot read the app (electron/electron#51761). S-1-15-2-1 is ALL APPLICATION PACKAGES,
+; whose name depends on the language. The permission is not inherited, because the folder may hold the user's own files.
+!macro letSandboxRead PATH
+  nsExec::Exec '"$SYSDIR\icacls.exe" "${PATH}" /grant *S-1-15-2-1:(RX)'
+  Pop $0
+!macroend
+
 !macro customInstall
+  !insertmacro letSandboxRead "$INSTDIR"
+  !insertmacro sharePackedFiles
   WriteRegStr SHELL_CONTEXT "${INSTALL_REGISTRY_KEY}" KeepsUserFiles "true"
   ; Other laptops can connect only with this rule. If it is missing, the app's "Find the others" page shows how to add it.
   nsExec::Exec '"$SYSDIR\cmd.exe" /c netsh advfirewall firewall show rule name=${RAFTPAD_FIREWALL_RULE} verbose | findstr /i /l /c:"${RAFTPAD_EXE}"'

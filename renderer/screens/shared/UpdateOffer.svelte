@@ -3,6 +3,7 @@
   import type { FailureCode } from '../../client/rpc.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
+  import { isMac } from '../../ui/input/shortcuts.ts';
 
   interface Props {
     /** If given, the offer appears only after a failure that an update would solve. */
@@ -48,6 +49,9 @@
         {t.changes}
       </button>
     {/if}
+    {#if isMac && settings.update?.isInstalled !== true}<span class="hint" data-testid="quit-first">
+        {t.quitFirst}
+      </span>{/if}
   </span>
 {/if}
 

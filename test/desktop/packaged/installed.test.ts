@@ -46,6 +46,8 @@ describe(`the installed .deb on ${displayServer}`, () => {
     const { port } = releasePage.address() as AddressInfo;
     ana = new UserSession(system, 'ana', `RAFTPAD_RELEASE_PAGE=http://127.0.0.1:${port}/releases`);
     bo = new UserSession(system, 'bo');
+    // As on Ubuntu 24.04, Bo's sandbox depends on the setuid helper, also after a restart.
+    bo.launchOptions = ['--disable-namespace-sandbox'];
     await ana.logIn();
     await bo.logIn();
   });

@@ -13,6 +13,8 @@ const tools = desktopTools[displayServer];
 
 /** An ordinary account with its own desktop and the installed app. Input goes through the display server, and Playwright observes. */
 export class UserSession extends DesktopApp {
+  /** The options of the next launch. */
+  launchOptions: readonly string[] = [];
   readonly #system: ThrowawaySystem;
   readonly #account: string;
   readonly #home: string;
@@ -108,7 +110,7 @@ export class UserSession extends DesktopApp {
   }
 
   protected override launch(): Promise<RunningApp> {
-    const [program, ...args] = this.#asUser('raftpad');
+    const [program, ...args] = this.#asUser('raftpad', ...this.launchOptions);
     return launchPackaged(program, args, process.env, patienceMs);
   }
 
