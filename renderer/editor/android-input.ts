@@ -4,7 +4,7 @@
  * handle both immediately.
  */
 import type { Extension } from '@codemirror/state';
-import { EditorView, runScopeHandlers } from '@codemirror/view';
+import { EditorView, runScopeHandlers, ViewPlugin } from '@codemirror/view';
 import { commitComposition, flushInput } from './composed-word.ts';
 
 const enter = EditorView.domEventHandlers({
@@ -22,5 +22,25 @@ const text = EditorView.domEventObservers({
   },
 });
 
+/**
+ * If a composed word loses a letter, CodeMirror replays that as Backspace or Delete. It would then redraw the word, and
+ * the IME would repeat it. If nothing handles the key, CodeMirror reads the change as composed input instead.
+ */
+const shortenedWord = ViewPlugin.define((view) => {
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  let hasLetters = false;
+  const noteInput = ({ inputType, data }: InputEvent): void => {
+    hasLetters = inputType === 'insertCompositionText' && (data ?? '') !== '';
+  };
+  const ignoreReplay = (event: KeyboardEvent): void => {
+    const isReplay = !event.isTrusted && (event.key === 'Backspace' || event.key === 'Delete');
+    if (isReplay && hasLetters && view.compositionStarted) event.stopPropagation();
+  };
+  view.dom.addEventListener('beforeinput', noteInput, options);
+  view.dom.addEventListener('keydown', ignoreReplay, options);
+  return { destroy: () => listening.abort() };
+});
+
 /** Must come after `compositionCursor`, which corrects the cursor before the DOM is read. */
-export const androidInput: Extension = /Android\b/.test(navigator.userAgent) ? [enter, text] : [];
+export const androidInput: Extension = /Android\b/.test(navigator.userAgent) ? [enter, text, shortenedWord] : [];

@@ -1,7 +1,9 @@
 import type { CDPSession } from 'playwright-core';
 import { expect } from 'vitest';
+import { CommentFreeText } from '../../../src/text/comment-free-text.ts';
 import type { EditorSnapshot } from '../../renderer/editor/support/hidden-text-faults.ts';
 import type { EditorUnderTest } from '../../renderer/editor/support/random-editing.ts';
+import { SuggestingEditor } from '../../renderer/editor/support/suggesting.ts';
 import type { MemberProcess } from '../../support/members/harness.ts';
 import { editorView, type Phone } from './phone.ts';
 import { selectIn, editorSnapshotOf } from './sight.ts';
@@ -108,12 +110,25 @@ export class PhoneEditor implements EditorUnderTest {
     await this.untilText(text.slice(0, from) + insert + text.slice(to));
   }
 
+  /** Replaces a range of the text without suggestions. A letter at the note's end shows that the edit has arrived. */
+  async colleagueMayBeWithheld(from: number, to: number, insert: string): Promise<void> {
+    const splices = new CommentFreeText(await this.textOfHost()).splicesFor({ from, to, insert });
+    await this.#host.call('notes.edit', { note: this.#note, splices });
+    await this.#host.call('notes.append', { note: this.#note, text: colleaguesLetter });
+    await expect.poll(() => this.#phone.text(), { interval: 10 }).toContain(colleaguesLetter);
+  }
+
   async sendAsColleague(from: number, to: number, insert: string): Promise<void> {
     await this.#host.call('notes.edit', { note: this.#note, splices: [{ from, to, insert }] });
   }
 
   async textOfHost(): Promise<string> {
     return (await this.#host.call('notes.read', { note: this.#note, local: true })).text;
+  }
+
+  /** The host's text as it would be after accepting every suggestion. */
+  async acceptedTextOfHost(): Promise<string> {
+    return new SuggestingEditor(await this.textOfHost(), [], 'Ana').textAfter('accept');
   }
 
   async untilText(text: string): Promise<void> {
@@ -125,6 +140,14 @@ export class PhoneEditor implements EditorUnderTest {
     const range = existing && { replacementStart: existing[0], replacementEnd: existing[1] };
     const cursor = { selectionStart: text.length, selectionEnd: text.length };
     await this.#keyboard.send('Input.imeSetComposition', { text, ...cursor, ...range });
+  }
+
+  /** Sets each state of the composed word in turn, a frame apart. */
+  async spell(...states: readonly string[]): Promise<void> {
+    for (const text of states) {
+      await this.setWord(text);
+      await this.#nextFrame();
+    }
   }
 
   async commit(text: string): Promise<void> {

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { commonEnds } from '../../../src/notes/text/common-ends.ts';
 import { editAtRandom } from '../../renderer/editor/support/random-editing.ts';
 import type { MemberProcess } from '../../support/members/harness.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
@@ -8,6 +9,7 @@ import { editorView, lanAddress, type Phone } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 import { checkPhone, screenshot, setUpPhones, share } from '../support/visits.ts';
 
+const accesses = ['write', 'suggest'] as const;
 const table = '| What | Who |\n| --- | --- |\n| Tent | Ana ‸ |';
 
 /** Mia composes a word at `‸` while the colleague replaces `old` with `next`. */
@@ -32,16 +34,16 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
   const desktop = setUpDesktop();
   const startPhone = setUpPhones();
   let ana: MemberProcess;
-  let url: string;
+  const urls = { write: '', suggest: '' };
 
   beforeAll(async () => {
     [ana] = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }])) as [MemberProcess];
-    ({ url } = await share(ana, { scope: { type: 'all' }, access: 'write' }));
+    for (const access of accesses) urls[access] = (await share(ana, { scope: { type: 'all' }, access })).url;
   });
 
-  async function visit() {
+  async function visit(access: (typeof accesses)[number] = 'write') {
     const mia = await startPhone();
-    await mia.scan(url, 'Mia');
+    await mia.scan(urls[access], 'Mia');
     const editor = await PhoneEditor.start(mia, ana);
     const open = async (picture: string): Promise<void> => {
       await editor.open(picture.replace('‸', ''));
@@ -110,9 +112,35 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
     expect(mia.errors).toEqual([]);
   });
 
-  it('loses no input while a colleague types continuously', async () => {
-    const { mia, editor, open } = await visit();
-    await open('Start ‸');
+  it('can pause mid-word while suggesting, whatever a colleague changes around the word', story, async () => {
+    const { mia, editor, open } = await visit('suggest');
+    for (const [name, picture, old, next] of changesAroundWord)
+      await step(`a colleague ${name}`, async () => {
+        await open(`${picture}\n\nThe end`);
+        await editor.spell('y', 'ye');
+        const at = picture.replace('‸', '').indexOf(old);
+        const { start, end } = commonEnds(old, next);
+        await editor.colleagueMayBeWithheld(at + start, at + old.length - end, next.slice(start, next.length - end));
+        await editor.spell('yex', 'ye', 'yes');
+        await editor.commit('Yes');
+        await expect.poll(async () => (await mia.text()).match(/\w*ye\w*/gi)).toEqual(['Yes']);
+      });
+
+    await step('a withheld edit of the word that the keyboard has resumed ends the composition', async () => {
+      await open('On Mnday‸ at nine');
+      await editor.setWord('Mnday', [3, 8]);
+      await editor.sendAsColleague(4, 4, 'o');
+      await editor.untilText('On Monday at nine');
+      expect(await mia.page.evaluate(`${editorView}.compositionStarted`)).toBe(false);
+      await editor.commit('s');
+      await editor.untilText('On Mondays at nine');
+    });
+    expect(mia.errors).toEqual([]);
+  });
+
+  it.each(accesses)('loses no input on a %s link while a colleague types continuously', async (access) => {
+    const { mia, editor, open } = await visit(access);
+    await open('One, two, start ‸');
     let isTyping = true;
     let letters = 0;
     const colleague = (async () => {
@@ -126,12 +154,12 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
     }
     isTyping = false;
     await colleague;
-    await editor.untilText(`${'x'.repeat(letters)}Start ${'soup\n'.repeat(8)}`);
+    await editor.untilText(`${'x'.repeat(letters)}One, two, start ${'soup\n'.repeat(8)}`);
     expect(mia.errors).toEqual([]);
   });
 
-  it('neither drops nor duplicates a keystroke if the editor updates before the next frame', story, async () => {
-    const { mia, editor, open } = await visit();
+  it.each(accesses)('neither drops nor duplicates a keystroke on a %s link', story, async (access) => {
+    const { mia, editor, open } = await visit(access);
     // Simulate the parser and autocompletion, which update the editor from timers.
     await mia.page.evaluate(`addEventListener('input', () => ${editorView}.dispatch({}))`);
 
@@ -158,6 +186,26 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
       await editor.setWord('no');
       await Promise.all([editor.commit('nows'), editor.press('Backspace')]);
       await editor.untilText('Hot tea now');
+    });
+
+    await step('Backspace in an existing word that the keyboard has resumed', async () => {
+      await open('Cross the brige‸ today.');
+      await editor.setWord('brige', [10, 15]);
+      await editor.spell('brig', 'bri', 'brid', 'bridg', 'bridge');
+      await editor.commit('bridge');
+      await editor.untilText('Cross the bridge today.');
+      await expect.poll(() => editor.acceptedTextOfHost()).toBe('Cross the bridge today.');
+    });
+
+    await step('Backspace in a new word that has already been sent', async () => {
+      await open('At the mill‸ today.');
+      await editor.commit(' ');
+      await editor.spell('p', 'po', 'pom');
+      await expect.poll(() => editor.textOfHost()).toContain('pom');
+      await editor.spell('po', 'pon', 'pond');
+      await editor.commit('pond');
+      await editor.untilText('At the mill pond today.');
+      await expect.poll(() => editor.acceptedTextOfHost()).toBe('At the mill pond today.');
     });
     expect(mia.errors).toEqual([]);
   });
