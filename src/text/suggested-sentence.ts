@@ -16,13 +16,16 @@ export class SuggestedSentence {
   /** The words outside the passage. */
   readonly #words: readonly string[];
 
-  /** Returns null for a comment, and for a suggestion that only adds lines. `text` has no comment marks. */
+  /**
+   * Returns null if the thread's sentence does not matter: for a comment, for new lines, and for a replacement of words
+   * that identify themselves. `text` has no comment marks.
+   */
   static of({ comments }: CommentThread, text: string, passage: PassageRange): SuggestedSentence | null {
     const wording = readRewording(comments[0]);
     if (wording === null) return null;
     const insertion = insertionOf(wording.before, wording.after);
-    if (insertion !== null && continuingPositions(insertion).length === 0) return null;
-    return new SuggestedSentence(wordsAround(text, passage, sentenceReach));
+    const matters = insertion === null ? isAmbiguous(wording.before, text) : continuingPositions(insertion).length > 0;
+    return matters ? new SuggestedSentence(wordsAround(text, passage, sentenceReach)) : null;
   }
 
   private constructor(words: readonly string[]) {
@@ -45,6 +48,10 @@ export class SuggestedSentence {
     return this.#words.filter((word) => present.has(word));
   }
 }
+
+/** A bare number always is, because the same value is easily typed twice. */
+const isAmbiguous = (words: string, text: string): boolean =>
+  !/\p{L}/u.test(words) || text.indexOf(words) !== text.lastIndexOf(words);
 
 function wordsAround(text: string, { from, to }: PassageRange, reach: number): string[] {
   // The outermost tokens may be cut off.

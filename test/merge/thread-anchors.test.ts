@@ -156,6 +156,19 @@ describe.each([
     expect(play(marked, changes)).toContain(unmarked);
   });
 
+  it.each([
+    ['stays in its sentence', 'Pay Bo «30». Eat.', '{Bo>Bob}', '30'],
+    ['follows its sentence', '- Pay Bo «30»\n- Eat', '{- Pay Bo 30\n- Eat>- Eat\n- Pay Bo 30}', '30'],
+    ['leaves a rewritten sentence with the same word', 'Pay Bo «30». Eat.', '{Pay Bo>The hall seats}', ''],
+    ['avoids the same word in the next sentence', 'Pay Al 30. «Pay» Bo 30. Pay Cy 30.', '{Pay Bo 30>}', ''],
+  ])('that continues a word %s', (_case, marked, change, wanted) => {
+    const [before = '', passage = '', after = ''] = marked.split(/[«»]/);
+    const base = before + passage + after;
+    const suggestion = comment('s', writeRewording({ before: passage, after: `${passage} now` }));
+    const thread = ChangeSet.of(threadSplices(before.length, passage, '00000s', suggestion), base.length);
+    expect(passagesOf('00000s', combine(base, thread, [changesOf(committed(base), change)]))).toEqual([wanted]);
+  });
+
   // The seeds are fixed because a rare story is ambiguous: a moved word with new neighbours looks like a coincidence.
   it.each(Array.from({ length: 100 }, (_, i) => i + 1))(
     'surrounds its passage for as long as that exists (seed %i)',

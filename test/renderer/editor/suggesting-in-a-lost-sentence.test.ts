@@ -93,7 +93,7 @@ async function apart(random: Random, note: string, log: string[]): Promise<strin
   await anas.wait(0);
   const base = committed(shared);
   const versionOf = (writer: string, text: Text) =>
- applyStep(base, diffText(base.text, text), nextStamp(base.vector, writer), editBy(writer));
+    applyStep(base, diffText(base.text, text), nextStamp(base.vector, writer), editBy(writer));
   return merge(versionOf('Ana', anas.note.text), versionOf('Mia', hers.note.text)).note.text.toString();
 }
 
