@@ -8,6 +8,7 @@
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { on } from 'svelte/events';
   import type { WarningCard } from '../editor/comments/merge-warnings.ts';
+  import { activateCard } from '../editor/comments/commands.ts';
   import { cardAnchorSelector, watchCards } from '../editor/comments/decorations.ts';
   import { questionAt } from '../editor/comments/questions.ts';
   import { showReviewers } from '../editor/comments/reviewer-looks.ts';
@@ -17,6 +18,7 @@
     isQuestion,
     marginCardsOf,
     mayHaveCards,
+    type CardFocus,
     type MarginCard,
   } from '../editor/comments/threads.ts';
   import { revealedPosition, setRevealedRange } from '../editor/revealed-range-highlight.ts';
@@ -31,6 +33,7 @@
   import ModeSwitch from './ModeSwitch.svelte';
   import { openCardsAmong } from './open-cards.ts';
   import { provideReviewers, Reviewers } from './reviewers.ts';
+  import { ReviewFlow } from './review-flow.ts';
   import ReviewMenu from './ReviewMenu.svelte';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
@@ -74,8 +77,7 @@
 
   let suggests = $state(false);
   let open = $state.raw(openCardsAmong([]));
-  const suggestionCount = $derived(open.suggestions.length);
-  const hasCards = $derived(suggestionCount + open.comments.length + open.merges.length > 0);
+  const hasCards = $derived(open.suggestions.length + open.comments.length + open.merges.length > 0);
   /** Only cards near the viewport are rendered. */
   let cards = $state.raw<readonly MarginCard[]>([]);
   let active = $state<string | null>(null);
@@ -92,6 +94,7 @@
   const isCompact = $derived(width < leastWidthForLabels);
   const mayEdit = $derived(!isReadOnly && host.mayDecide);
   const pauses = new InputPauses(pauseMs);
+  const flow = new ReviewFlow(untrack(() => view));
   let hasOpenedFound = false;
   let layer: HTMLElement;
   let sheet: HTMLElement;
@@ -180,6 +183,8 @@
     const foundCard = hasOpenedFound ? undefined : all.find(({ to }) => to === revealedPosition(state));
     hasOpenedFound ||= foundCard !== undefined;
     if (foundCard !== undefined) return turnTo(foundCard.key, false);
+    const next = flow.takeNext(all);
+    if (next !== undefined) return void activateCard(view, next, 'card');
     open = openCardsAmong(all);
     onquestions?.(open.merges.length);
     active = state.field(activeField);
@@ -192,13 +197,18 @@
     view.requestMeasure(measure);
   }
 
-  function reveal(wantsFocus: boolean): void {
+  function reveal(wantsFocus: CardFocus): void {
     const card = hasMargin ? layer.querySelector('[data-active=true]') : sheet;
+    const whole = card?.querySelector<HTMLElement>('[role=group]');
     // A question's card has no field, so the card itself takes focus.
-    const first = card?.querySelector('textarea') ?? card?.querySelector<HTMLElement>('[tabindex="-1"]');
-    const field = wantsFocus ? first : null;
+    const field = wantsFocus === true ? (card?.querySelector('textarea') ?? whole) : whole;
+    if (wantsFocus === false) return showCard(card);
     field?.focus({ preventScroll: hasMargin });
     if (field instanceof HTMLTextAreaElement) field.setSelectionRange(field.value.length, field.value.length);
+    showCard(card);
+  }
+
+  function showCard(card: Element | null): void {
     // The sheet may have pushed the passage out of view.
     if (inSheet !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(inSheet.to) });
     // A margin card is only positioned after the next measurement.
@@ -233,7 +243,7 @@
   {:else if 'versions' in card}
     <VersionSides {view} {card} {isActive} mayChoose={mayEdit} />
   {:else}
-    <Thread {view} {card} {isReadOnly} {isActive} suggestions={suggestionCount} />
+    <Thread {view} {card} {isReadOnly} {isActive} />
   {/if}
 {/snippet}
 
@@ -245,11 +255,13 @@
   <div class={['cards', { 'comment-margin': hasMargin }]} bind:this={layer}>
     {#each cards as card (card.key)}
       {const isOnlyBubble = $derived(!hasMargin && card.key !== opened && !isQuestion(card))}
+      {const key = $derived(card.key)}
       <div
         class="place"
         data-active={card.key === active}
         data-testid={isOnlyBubble ? 'comment-thread' : undefined}
         {@attach observed}
+        {@attach (element) => flow.watch(element, key, false)}
       >
         {#if hasMargin}
           {@render wholeCard(card, card.key === active)}
@@ -268,7 +280,12 @@
       </div>
     {/each}
   </div>
-  <div class={['sheet', { open: inSheet !== undefined }]} data-testid="comment-sheet" bind:this={sheet}>
+  <div
+    class={['sheet', { open: inSheet !== undefined }]}
+    data-testid="comment-sheet"
+    bind:this={sheet}
+    {@attach (element) => flow.watch(element, opened ?? '', true)}
+  >
     {#each inSheet === undefined ? [] : [inSheet] as card (card.key)}
       {@render wholeCard(card, true)}
       <button

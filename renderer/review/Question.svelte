@@ -80,6 +80,7 @@
             type="button"
             class="button soft"
             aria-label={text === null ? undefined : t.takeOf(label ?? name)}
+            data-decides
             data-testid={answer.testId}
             onclick={answer.choose}
           >
@@ -98,7 +99,13 @@
       {/if}
     </div>
   {/each}
-  {#if neither !== null}<button type="button" class="button" data-testid={neither.testId} onclick={neither.choose}>
+  {#if neither !== null}<button
+      type="button"
+      class="button"
+      data-decides
+      data-testid={neither.testId}
+      onclick={neither.choose}
+    >
       {neither.label}
     </button>{/if}
 </div>

@@ -60,12 +60,6 @@
     event.stopPropagation();
     limit *= 5;
   }
-
-  /** A suggestion leaves the focus in the text, where the shortcuts accept and reject it. */
-  function goTo(card: MarginCard, isSuggested: boolean): void {
-    if (isSuggested) view.focus();
-    activateCard(view, card, !isSuggested);
-  }
 </script>
 
 {#snippet section(
@@ -81,7 +75,7 @@
       {title}{#if key}<kbd>{key}</kbd>{/if}
     </button>
     {#each isMenuOpen ? cards.slice(0, limit) : [] as card (card.key)}
-      <ReviewItem {card} onclick={() => goTo(card, cards === open.suggestions)} />
+      <ReviewItem {card} onclick={() => activateCard(view, card, cards === open.suggestions ? 'card' : true)} />
     {/each}
     {#if cards.length > limit}
       <button type="button" role="menuitem" class="more" data-testid="more-review-items" onclick={showMore}>

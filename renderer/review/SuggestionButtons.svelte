@@ -5,15 +5,14 @@
   import { sendPendingReplies } from '../editor/comments/send-pending-replies.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
-  import { acceptAllIn } from './decide-all.ts';
 
   interface Props {
     view: EditorView;
     key: string;
     isOutdated: boolean;
-    offersAll: boolean;
+    isActive: boolean;
   }
-  let { view, key, isOutdated, offersAll }: Props = $props();
+  let { view, key, isOutdated, isActive }: Props = $props();
   const host = useCommentHost();
   const t = $derived(i18n.messages.comments.suggestions);
 
@@ -24,32 +23,23 @@
   }
 </script>
 
-<div class={{ wide: offersAll && !isOutdated }}>
-  {#if !isOutdated}
-    <button
-      type="button"
-      class="button soft"
-      title={host.keys?.accept}
-      data-testid="accept-suggestion"
-      onclick={() => choose('accepted')}
-    >
-      {t.accept}
-    </button>
-  {/if}
+{#snippet button(decision: Decision, action: 'accept' | 'reject')}
+  {const shortcut = $derived(host.keys?.[action])}
   <button
     type="button"
-    class="button"
-    title={host.keys?.reject}
-    data-testid="reject-suggestion"
-    onclick={() => choose('rejected')}
+    class={['button', { soft: action === 'accept' }]}
+    title={shortcut}
+    data-decides
+    data-testid="{action}-suggestion"
+    onclick={() => choose(decision)}
   >
-    {t.reject}
+    {t[action]}{#if isActive && shortcut}<kbd aria-hidden="true">{shortcut}</kbd>{/if}
   </button>
-  {#if offersAll && !isOutdated}
-    <button type="button" class="button quiet" data-testid="accept-all" onclick={() => acceptAllIn(view, host)}>
-      {t.acceptAll}
-    </button>
-  {/if}
+{/snippet}
+
+<div>
+  {#if !isOutdated}{@render button('accepted', 'accept')}{/if}
+  {@render button('rejected', 'reject')}
 </div>
 
 <style>
@@ -60,17 +50,22 @@
     gap: 4px;
     margin-inline: auto -4px;
   }
-  .wide {
-    width: 100%;
-    flex: auto;
-  }
   .button {
     min-height: 32px;
+    gap: 4px;
     padding-inline: 8px;
     font-size: 12.5px;
   }
-  .quiet {
-    order: -1;
-    margin-inline: -8px auto;
+  /* Both buttons fit in one row of a margin card if each shortcut is below its label. */
+  :global(.comment-margin) .button:has(kbd) {
+    flex-direction: column;
+    gap: 0;
+    padding-block: 3px;
+  }
+  kbd {
+    padding: 0;
+    background: none;
+    color: inherit;
+    font-weight: 400;
   }
 </style>

@@ -32,10 +32,8 @@
     card: CommentCard;
     isActive: boolean;
     isReadOnly: boolean;
-    /** The number of suggestions in the note. */
-    suggestions: number;
   }
-  let { view, card, isActive, isReadOnly, suggestions }: Props = $props();
+  let { view, card, isActive, isReadOnly }: Props = $props();
 
   const host = useCommentHost();
   const reviewers = useReviewers();
@@ -81,6 +79,14 @@
     view.focus();
   }
 
+  /** A field handles Escape itself. */
+  function leaveOnEscape(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || event.target instanceof HTMLTextAreaElement) return;
+    event.preventDefault();
+    if (card.edit === null) leave();
+    else view.focus();
+  }
+
   function beginEdit(comment: NoteComment): void {
     const focus = setActiveThread.of({ key: card.key, wantsFocus: true });
     view.dispatch(editDraft(card, { edit: { comment, text: comment.text } }), { effects: focus });
@@ -115,8 +121,16 @@
   }
 </script>
 
-{#snippet button(icon: IconName, label: string, testId: string, onclick: () => void)}
-  <button type="button" class="button quiet square" aria-label={label} title={label} data-testid={testId} {onclick}>
+{#snippet button(icon: IconName, label: string, testId: string, onclick: () => void, decides = false)}
+  <button
+    type="button"
+    class="button quiet square"
+    aria-label={label}
+    title={label}
+    data-decides={decides ? '' : undefined}
+    data-testid={testId}
+    {onclick}
+  >
     <Icon name={icon} size={16} />
   </button>
 {/snippet}
@@ -126,9 +140,11 @@
   role="group"
   aria-label={rewording !== null || isSavedSuggestion ? t.suggestions.card : t.thread}
   style:--ring={reviewer === undefined ? undefined : reviewers.colorOf(reviewer)}
+  tabindex="-1"
   data-testid="comment-thread"
   onfocusout={left}
   {@attach (element) => on(element, 'click', turnTo)}
+  {@attach (element) => on(element, 'keydown', leaveOnEscape)}
 >
   {#each comments as comment, index (comment.source)}
     {const { signature } = $derived(comment)}
@@ -149,7 +165,7 @@
               </span>
             {/if}
             {#if index === 0 && rewording === null && host.mayDecide}
-              {@render button('check', t.resolve, 'resolve-comment', resolve)}
+              {@render button('check', t.resolve, 'resolve-comment', resolve, true)}
             {/if}
           </span>
         {/if}
@@ -161,7 +177,7 @@
           {#if isOutdated}<p class="hint" data-testid="outdated-suggestion">{t.suggestions.outdated}</p>{/if}
           {#if decision?.isUnsent}<p class="hint" data-testid="unsent-suggestion">{t.mode.unsent}</p>{/if}
           {#if hasButtons && host.mayDecide}
-            <SuggestionButtons {view} key={card.key} {isOutdated} offersAll={isActive && suggestions > 1} />
+            <SuggestionButtons {view} key={card.key} {isOutdated} {isActive} />
           {/if}
         </div>
       {:else if edit === null}

@@ -32,7 +32,7 @@ import {
   threadAt,
   threadsIn,
 } from './threads.ts';
-import type { CommentCard, CommentDraft, MarginCard } from './threads.ts';
+import type { CardFocus, CommentCard, CommentDraft, MarginCard } from './threads.ts';
 
 /** Whether the user may only comment and suggest. */
 export const isReviewer = Facet.define<boolean, boolean>({ combine: (values) => values.includes(true) });
@@ -85,7 +85,7 @@ export function nextCard(view: EditorView, cards: readonly MarginCard[]): boolea
   return card === undefined ? collapseSelection(view) : activateCard(view, card, true);
 }
 
-export function activateCard(view: EditorView, card: MarginCard, wantsFocus: boolean): true {
+export function activateCard(view: EditorView, card: MarginCard, wantsFocus: CardFocus): true {
   const anchor = moveOutsideMarks(view.state, card.to);
   const effects = [
     setActiveThread.of({ key: card.key, wantsFocus }),

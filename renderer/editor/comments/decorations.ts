@@ -13,7 +13,7 @@ import { warningsField } from './merge-warnings.ts';
 import { questionsOf } from './questions.ts';
 import { reviewerAttributes, reviewersField } from './reviewer-looks.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
-import { decorateHeldChanges, spansLines, decorateSuggestion } from './suggestion-look.ts';
+import { decorateHeldChanges, drawNewWords, spansLines, strikeOldWords } from './suggestion-look.ts';
 import {
   setActiveThread,
   activeField,
@@ -86,10 +86,20 @@ const suggestions = EditorView.decorations.of((view) => {
     if (reading === null) return [];
     const looks = looksOf('suggested', reviewerAttributes(state, thread));
     const underlines = markAll(looks[activityOf(state, thread.key)], visibleTexts(view, thread.places));
-    return spansLines(reading.suggestion) ? underlines : [...underlines, ...decorateSuggestion(state, reading)];
+    return spansLines(reading.suggestion) ? underlines : [...underlines, ...drawNewWords(state, reading)];
   });
   const held = heldTextOf(state);
   return Decoration.set(held === null ? marks : [...marks, ...decorateHeldChanges(state, held, view.viewport)], true);
+});
+
+/** These marks take precedence over the new words, so that they break around those of an overlapping suggestion. */
+const oldWords = EditorView.decorations.of((view) => {
+  const { state } = view;
+  const marks = visibleThreads(view).flatMap((thread) => {
+    const reading = isHeld(state, thread) ? null : state.field(readingsField).of(thread);
+    return reading === null ? [] : strikeOldWords(state, reading);
+  });
+  return Decoration.set(marks, true);
 });
 
 /** CodeMirror only accepts decorations that add lines if they don't depend on the viewport. */
@@ -117,7 +127,7 @@ function suggestedLinesOf(state: EditorState): SuggestedLines {
     const wording = readRewording(thread.comments[0]);
     if (wording === null || !spansLines(wording) || isHeld(state, thread)) return [];
     const reading = state.field(readingsField).of(thread);
-    return reading === null ? [] : decorateSuggestion(state, reading, numbers);
+    return reading === null ? [] : drawNewWords(state, reading, numbers);
   });
   const held = heldTextOf(state);
   const decorations = Decoration.set(
@@ -253,7 +263,7 @@ export const cardAnchorSelector =
 export const commentDecorations: Extension = [
   reviewersField,
   passages,
-  Prec.highest([suggestions, suggestedLines]),
+  Prec.highest([oldWords, suggestions, suggestedLines]),
   suggestedLineClicks,
   warnings,
   conflicts,

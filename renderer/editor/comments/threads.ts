@@ -110,10 +110,13 @@ export const draftsField = StateField.define<readonly CommentDraft[]>({
   },
 });
 
-/** Sets the active thread, or clears it if `key` is null. With `wantsFocus`, also focuses the thread's text field. */
+/** Whether to focus a card's text field. With `'card'`, the card itself takes the focus, and Tab leads to its buttons. */
+export type CardFocus = boolean | 'card';
+
+/** Sets the active thread, or clears it if `key` is null. */
 export const setActiveThread = StateEffect.define<{
   readonly key: string | null;
-  readonly wantsFocus: boolean;
+  readonly wantsFocus: CardFocus;
 }>();
 
 /** The key of the thread or question at the cursor, or the one that the user activated. Typing elsewhere resets it. */

@@ -8,9 +8,7 @@ import { shortcutName } from '../../ui/input/shortcuts.ts';
 
 export function goToSuggestion({ panes: { edited }, toast }: AppState, step: 1 | -1): void {
   const view = edited?.view ?? null;
-  if (view === null) return;
-  view.focus();
-  if (!nextSuggestion(view, step)) toast.show(i18n.messages.comments.suggestions.none);
+  if (view !== null && !nextSuggestion(view, step)) toast.show(i18n.messages.comments.suggestions.none);
 }
 
 /**

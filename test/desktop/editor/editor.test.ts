@@ -346,7 +346,7 @@ describe('the editor', () => {
     await write('Crowded', Array.from({ length: 10 }, (_, i) => suggestion(i)).join(' '));
     const word = app.get('editor').locator('del', { hasText: 'old8' });
     await word.click();
-    const card = app.get('comment-thread').filter({ hasText: 'old8', has: app.get('accept-all') });
+    const card = app.get('comment-thread').filter({ hasText: 'old8', has: app.get('comment-field') });
     await expect
       .poll(async () => Math.abs((await card.boundingBox())!.y - (await word.boundingBox())!.y))
       .toBeLessThan(30);

@@ -17,6 +17,7 @@ const colourOf = (selector: string, text: string): Promise<unknown> =>
   ana.page.evaluate(
     `getComputedStyle([...document.querySelectorAll('${selector}')].find((it) => it.textContent.includes('${text}'))).color`,
   );
+const focusedCard = (text: string) => ana.page.locator('[data-testid=comment-thread]:focus', { hasText: text });
 
 beforeAll(async () => {
   [ana, [bo, chen]] = await Promise.all([
@@ -63,11 +64,28 @@ it('a review by several people is readable in the default window and in a small 
     await expect.poll(() => ana.get('review-item').count()).toBe(4);
     await checkScreen(ana, 'review-list');
     await ana.get('review-item').filter({ hasText: 'costly' }).press('Enter');
-    await ana
-      .get('comment-thread')
-      .filter({ hasText: 'costly', has: ana.get('accept-all') })
-      .waitFor();
+    await focusedCard('costly').waitFor();
+  });
+
+  await step('F7 leads to a card that shows its shortcuts, and that can be decided by keyboard alone', async () => {
+    const { keyboard } = ana.page;
+    const before = await ana.text();
+    await keyboard.press('Escape');
     await ana.page.locator('[data-testid=editor]:focus').waitFor();
+    await keyboard.press('ControlOrMeta+Home');
+    await keyboard.press('F7');
+    await focusedCard('Card').waitFor();
+    await keyboard.press('F7');
+    await focusedCard('costly').waitFor();
+    expect(await focusedCard('costly').innerText()).toMatch(/Accept\s*\S+L\s+Reject\s*\S+D/);
+    expect(await focusedCard('costly').innerText()).not.toContain('Accept all');
+    await checkScreen(ana, 'review-by-keyboard');
+    await keyboard.press('Tab');
+    await keyboard.press('Enter');
+    await focusedCard('anew').waitFor();
+    expect(await ana.text()).toContain(' and costly and ');
+    await keyboard.press('ControlOrMeta+z');
+    await ana.untilText(before);
   });
 
   await step('the list rejects or accepts all suggestions in one undo step, and leaves the comment', async () => {
@@ -123,5 +141,27 @@ it('a review by several people is readable in the default window and in a small 
     await ana.get('history-button').click();
     await ana.page.locator('[data-testid=version]:focus').waitFor();
     await expect.poll(() => ana.get('close-comments').count()).toBe(0);
+  });
+
+  await step('there, each decision leads to the next card, and a double click decides only one', async () => {
+    await ana.get('comment-bubble').nth(1).click();
+    await ana.get('accept-suggestion').dblclick();
+    await focusedCard('anew').waitFor();
+    await checkScreen(ana, 'small-review');
+    await ana.get('reject-suggestion').click();
+    await focusedCard('Please explain').getByTestId('resolve-comment').click();
+    await focusedCard('Card').getByTestId('accept-suggestion').click();
+    await ana.page.locator('[data-testid=editor]:focus').waitFor();
+    expect(await ana.text()).toMatch(/^Card and costly and again and Why\./);
+  });
+
+  await step('of two overlapping suggestions, neither strikes through the new words of the other', async () => {
+    await ana.resize(1200, 780);
+    const inner = thread('Chen', 'ffffff', 'nine', '"nine" → "ten"');
+    const outer = thread('Bo', 'eeeeee', `at ${inner} sharp`, '"at nine sharp" → "tomorrow"');
+    await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `We meet ${outer}.\n\n` }] });
+    await expect.poll(() => ana.get('editor').locator('ins').allInnerTexts()).toEqual(['ten', 'tomorrow']);
+    expect(await ana.get('editor').locator('del ins').count()).toBe(0);
+    await checkScreen(ana, 'overlapping-suggestions');
   });
 });

@@ -143,7 +143,7 @@ async function showSuggestions({ ana, bo, chen }: Team): Promise<void> {
   await ana.get('mode-switch').click();
   await ana.get('review-button').click();
   await ana.get('next-suggestion').click();
-  await ana.get('accept-all').first().waitFor();
+  await ana.get('accept-suggestion').locator('kbd').waitFor();
   await takeGuidePictures(ana, 'suggestions', 430);
   await ana.get('mode-switch').click();
 }

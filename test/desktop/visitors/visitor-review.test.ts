@@ -59,7 +59,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await checkScreen(ana, 'for-me-review');
       await ana.get('open-line').filter({ hasText: '905' }).waitFor();
       await ana.get('open-line').filter({ hasText: 'They' }).click();
-      await ana.get('accept-all').waitFor();
+      await ana.get('accept-suggestion').locator('kbd').waitFor();
       expect(await ana.get('editor').locator('del, ins').allInnerTexts()).toEqual(['We', 'They', '950', '905']);
       await checkScreen(ana, 'suggestions');
       const overflowAt400px = `{
