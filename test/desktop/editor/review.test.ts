@@ -77,7 +77,7 @@ it('a review by several people is readable in the default window and in a small 
     await focusedCard('Card').waitFor();
     await keyboard.press('F7');
     await focusedCard('costly').waitFor();
-    expect(await focusedCard('costly').innerText()).toMatch(/Accept\s*\S+L\s+Reject\s*\S+D/);
+    expect(await focusedCard('costly').innerText()).toMatch(/Accept\n.+L\nReject\n.+D/);
     expect(await focusedCard('costly').innerText()).not.toContain('Accept all');
     await checkScreen(ana, 'review-by-keyboard');
     await keyboard.press('Tab');
