@@ -72,6 +72,8 @@
   /** The width at which cards fit beside the centred text. */
   const widthWithFreeMargin = 1300;
   const leastWidthForLabels = 720;
+  /** The message about a decision appears just above the sheet, where it must not hide the next passage. */
+  const roomForToast = 64;
   /** How long the user must have left the keyboard and the mouse buttons alone before the text moves aside. */
   const pauseMs = 1_000;
 
@@ -203,14 +205,17 @@
     // A question's card has no field, so the card itself takes focus.
     const field = wantsFocus === true ? (card?.querySelector('textarea') ?? whole) : whole;
     if (wantsFocus === false) return showCard(card);
-    field?.focus({ preventScroll: hasMargin });
+    // The sheet may still be scrolled for the previous card.
+    sheet.scrollTop = 0;
+    field?.focus({ preventScroll: hasMargin || field === whole });
     if (field instanceof HTMLTextAreaElement) field.setSelectionRange(field.value.length, field.value.length);
     showCard(card);
   }
 
   function showCard(card: Element | null): void {
+    const yMargin = Math.min(roomForToast, view.scrollDOM.clientHeight / 3);
     // The sheet may have pushed the passage out of view.
-    if (inSheet !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(inSheet.to) });
+    if (inSheet !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(inSheet.to, { yMargin }) });
     // A margin card is only positioned after the next measurement.
     else requestAnimationFrame(() => requestAnimationFrame(() => card?.scrollIntoView({ block: 'nearest' })));
   }
@@ -282,6 +287,7 @@
   </div>
   <div
     class={['sheet', { open: inSheet !== undefined }]}
+    data-keep-clear={inSheet === undefined ? undefined : ''}
     data-testid="comment-sheet"
     bind:this={sheet}
     {@attach (element) => flow.watch(element, opened ?? '', true)}

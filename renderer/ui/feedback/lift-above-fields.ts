@@ -1,11 +1,12 @@
 /** In pixels. */
 const gap = 12;
+const keptClear = 'main :is(input:not([type=checkbox]), textarea, select, [data-keep-clear])';
 
-/** Shifts a relatively positioned element up until it covers no input field, checking the fields from the bottom up. */
+/** Shifts a relatively positioned element up until it covers no input field, and nothing marked `data-keep-clear`. */
 export function liftAboveFields(element: HTMLElement): void {
   element.style.bottom = '0';
   const { left, right, top, bottom } = element.getBoundingClientRect();
-  const fields = Array.from(document.querySelectorAll('main :is(input:not([type=checkbox]), textarea, select)'))
+  const fields = Array.from(document.querySelectorAll(keptClear))
     .map((field) => field.getBoundingClientRect())
     .filter((field) => field.left < right && field.right > left)
     .sort((a, b) => b.top - a.top);

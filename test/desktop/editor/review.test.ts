@@ -147,6 +147,11 @@ it('a review by several people is readable in the default window and in a small 
     await ana.get('comment-bubble').nth(1).click();
     await ana.get('accept-suggestion').dblclick();
     await focusedCard('anew').waitFor();
+    const edgeOf = async (id: string, share: number): Promise<number> => {
+      const { y, height } = (await ana.get(id).boundingBox())!;
+      return y + share * height;
+    };
+    await expect.poll(async () => (await edgeOf('comment-sheet', 0)) - (await edgeOf('toast', 1))).toBeGreaterThan(0);
     await checkScreen(ana, 'small-review');
     await ana.get('reject-suggestion').click();
     await focusedCard('Please explain').getByTestId('resolve-comment').click();
