@@ -266,7 +266,7 @@
         data-active={card.key === active}
         data-testid={isOnlyBubble ? 'comment-thread' : undefined}
         {@attach observed}
-        {@attach (element) => flow.watch(element, key, false)}
+        {@attach (element: HTMLElement) => flow.watch(element, key, false)}
       >
         {#if hasMargin}
           {@render wholeCard(card, card.key === active)}
@@ -290,7 +290,7 @@
     data-keep-clear={inSheet === undefined ? undefined : ''}
     data-testid="comment-sheet"
     bind:this={sheet}
-    {@attach (element) => flow.watch(element, opened ?? '', true)}
+    {@attach (element: HTMLElement) => flow.watch(element, opened ?? '', true)}
   >
     {#each inSheet === undefined ? [] : [inSheet] as card (card.key)}
       {@render wholeCard(card, true)}
