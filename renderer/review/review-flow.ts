@@ -1,10 +1,10 @@
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
 import { on } from 'svelte/events';
-import { isQuestion, marginCardsOf, type MarginCard } from '../editor/comments/threads.ts';
+import { isQuestion, isSuggestion, marginCardsOf, type MarginCard } from '../editor/comments/threads.ts';
 
 /**
  * Leads from a decision to the next card, for someone who could not simply point at it: in the sheet, which shows one
- * card at a time, or by keyboard. A button that decides its card has a `data-decides` attribute.
+ * card at a time, or from a suggestion by keyboard. A button that decides its card has a `data-decides` attribute.
  */
 export class ReviewFlow {
   readonly #view: EditorView;
@@ -36,11 +36,14 @@ export class ReviewFlow {
 
   #noteDecision(event: MouseEvent, key: string, isSheet: boolean): void {
     const decides = event.target instanceof Element && event.target.closest('[data-decides]') !== null;
+    if (!decides) return;
+    const cards = marginCardsOf(this.#view.state);
+    const isSuggested = cards.some((card) => card.key === key && !isQuestion(card) && isSuggestion(card));
     const isKeyboard = event.detail === 0;
-    if (!decides || !(isSheet || isKeyboard)) return;
+    if (!isSheet && !(isKeyboard && isSuggested)) return;
     // The second half of a double click would decide the next card unseen.
     if (event.detail > 1) return event.stopPropagation();
-    const keys = marginCardsOf(this.#view.state).map((card) => card.key);
+    const keys = cards.map((card) => card.key);
     this.#decision = { key, following: keys.slice(keys.indexOf(key) + 1) };
   }
 
