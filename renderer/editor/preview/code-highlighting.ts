@@ -1,6 +1,5 @@
 import { LanguageDescription } from '@codemirror/language';
 import type { Language } from '@codemirror/language';
-import { languages } from '@codemirror/language-data';
 import { Decoration } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { classHighlighter, highlightTree } from '@lezer/highlight';
@@ -50,8 +49,19 @@ function coloursOf(text: string, language: Language): readonly Colour[] {
   return colours;
 }
 
+/** Null until a note has code, so that the visitor page starts without the list. */
+let languages: readonly LanguageDescription[] | null = null;
+
+async function loadLanguages(): Promise<void> {
+  ({ languages } = await import('@codemirror/language-data'));
+}
+
 /** Returns null if the language is unknown or still loading. */
 function languageNamed(info: string, preview: Preview): Language | null {
+  if (languages === null) {
+    preview.repeatAfter(loadLanguages());
+    return null;
+  }
   const [name = ''] = info.split(/[\s{,]/);
   const description = LanguageDescription.matchLanguageName(languages, name, true);
   if (description !== null && description.support === undefined) preview.repeatAfter(description.load());

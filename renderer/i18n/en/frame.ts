@@ -49,7 +49,10 @@ export const frameEn = {
     open: 'open',
     newNoteTitled: (title: string): string => `New note “${title}”`,
   },
+};
 
+/** The parts of the frame that the visitor page lacks. */
+export const appFrameEn = {
   help: {
     title: 'Help',
     needsGroup: 'Start or join a group first.',

@@ -4,6 +4,8 @@ import { aloneEn } from './alone.ts';
 import { backupsEn } from './backups.ts';
 import { binEn } from './bin.ts';
 import { daysEn } from './days.ts';
+import { filesEn } from './files.ts';
+import { appFrameEn } from './frame.ts';
 import { groupEn } from './group.ts';
 import { groupsEn } from './groups.ts';
 import { labEn } from './lab.ts';
@@ -21,8 +23,10 @@ import { welcomeEn } from './welcome.ts';
 
 export const en = {
   ...notepadEn,
+  ...appFrameEn,
   ...backupsEn,
   ...daysEn,
+  ...filesEn,
   ...groupEn,
   ...organizingEn,
   ...settingsEn,

@@ -2,7 +2,7 @@ import { commentsEn } from './comments.ts';
 import { datesEn } from './days.ts';
 import { warningsEn } from './merge-warnings.ts';
 import { failuresEn } from './failures.ts';
-import { filesEn } from './files.ts';
+import { chipsEn } from './files.ts';
 import { forMeEn } from './for-me.ts';
 import { formattingEn } from './formatting.ts';
 import { frameEn } from './frame.ts';
@@ -17,7 +17,7 @@ export const notepadEn = {
   ...frameEn,
   ...notesEn,
   ...navigationEn,
-  ...filesEn,
+  ...chipsEn,
   ...forMeEn,
   ...writingAidsEn,
   comments: commentsEn,

@@ -1,4 +1,4 @@
-import type { frameEn } from '../en/frame.ts';
+import type { appFrameEn, frameEn } from '../en/frame.ts';
 
 export const frameZhCN: typeof frameEn = {
   app: {
@@ -45,7 +45,9 @@ export const frameZhCN: typeof frameEn = {
     open: '打开',
     newNoteTitled: (title) => `新建笔记“${title}”`,
   },
+};
 
+export const appFrameZhCN: typeof appFrameEn = {
   help: {
     title: '帮助',
     needsGroup: '请先创建或加入一个小组。',

@@ -5,6 +5,8 @@ import { aloneZhCN } from './alone.ts';
 import { backupsZhCN } from './backups.ts';
 import { binZhCN } from './bin.ts';
 import { daysZhCN } from './days.ts';
+import { filesZhCN } from './files.ts';
+import { appFrameZhCN } from './frame.ts';
 import { groupZhCN } from './group.ts';
 import { groupsZhCN } from './groups.ts';
 import { labZhCN } from './lab.ts';
@@ -22,8 +24,10 @@ import { welcomeZhCN } from './welcome.ts';
 
 export const zhCN: Messages = {
   ...notepadZhCN,
+  ...appFrameZhCN,
   ...backupsZhCN,
   ...daysZhCN,
+  ...filesZhCN,
   ...groupZhCN,
   ...organizingZhCN,
   ...settingsZhCN,

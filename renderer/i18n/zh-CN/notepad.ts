@@ -3,7 +3,7 @@ import { commentsZhCN } from './comments.ts';
 import { datesZhCN } from './days.ts';
 import { warningsZhCN } from './merge-warnings.ts';
 import { failuresZhCN } from './failures.ts';
-import { filesZhCN } from './files.ts';
+import { chipsZhCN } from './files.ts';
 import { forMeZhCN } from './for-me.ts';
 import { formattingZhCN } from './formatting.ts';
 import { frameZhCN } from './frame.ts';
@@ -17,7 +17,7 @@ export const notepadZhCN: typeof notepadEn = {
   ...frameZhCN,
   ...notesZhCN,
   ...navigationZhCN,
-  ...filesZhCN,
+  ...chipsZhCN,
   ...forMeZhCN,
   ...writingAidsZhCN,
   comments: commentsZhCN,

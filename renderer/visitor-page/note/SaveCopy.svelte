@@ -43,7 +43,7 @@
 <Dialog title={words.title} style={isSideways.current ? 'width: 680px' : undefined} {onclose}>
   <div class="contents">
     <Choices
-      label={t.files.format}
+      label={words.format}
       choices={[
         { value: 'html', ...words.webPage },
         { value: 'md', ...words.markdown },
@@ -55,7 +55,7 @@
       onchoose={(chosen: CopyFormat) => (format = chosen)}
     />
     {#if saving.busy}
-      <Spinner label={t.files.preparing} />
+      <Spinner label={words.preparing} />
     {:else if format === 'html' && (lacksHost || saving.failure !== null)}
       <p class="error" role="alert">{words.needsHost}</p>
     {:else}
