@@ -34,8 +34,9 @@
   }
   /* Popovers are in the top layer, which the transform does not affect. */
   .scaled :global(.menu[popover]) {
+    --widest: calc(560px * var(--scale));
     width: max-content;
-    max-width: calc(560px * var(--scale));
+    max-width: var(--widest);
   }
   .scaled :global(.menu[popover] > *) {
     zoom: var(--scale);

@@ -1,9 +1,11 @@
 <!-- Shows the details and actions of a member, link or message. Escape closes it and returns focus to the object. -->
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { menuItems, moveInMenu } from '../../ui/menus/menu-keys.ts';
+  import { placePopup } from '../../ui/menus/place-popup.ts';
   import { watch } from '../../ui/watch.svelte.ts';
   import type { FaultItem, FaultPage, FaultTarget } from './fault-items.ts';
   import { placeBeside, type Box } from './place-beside.ts';
@@ -22,6 +24,8 @@
   }
   let { target, page, spared, isNarrow, startsWithActions, facts, onturn, onclose }: Props = $props();
   let popover: HTMLDivElement;
+  /** The styles use the same query. */
+  const isSheet = new MediaQuery('(max-width: 700px), (max-height: 500px)');
 
   $effect(() => popover.showPopover());
 
@@ -36,9 +40,11 @@
   );
 
   function place(): void {
+    // A point below the screen keeps the sheet at the bottom while the address bar moves.
+    if (isSheet.current) return placePopup(popover, 0, 2 * innerHeight);
     const size = { width: popover.offsetWidth, height: popover.offsetHeight };
     const { left = 0, top = 0 } = placeBeside(spared, size, { width: innerWidth, height: innerHeight }) ?? {};
-    Object.assign(popover.style, { left: `${left}px`, top: `${top}px` });
+    placePopup(popover, left, top);
   }
 
   function choose({ leadsTo }: FaultItem): void {
@@ -102,8 +108,6 @@
 <style>
   .inspector {
     width: max-content;
-    max-width: calc(100vw - 24px);
-    max-height: calc(100vh - 24px);
     overflow-y: auto;
   }
   .heading {
@@ -164,10 +168,8 @@
   /* On a phone, use a bottom sheet, so that the menu is within thumb's reach. */
   @media (max-width: 700px), (max-height: 500px) {
     .menu.inspector {
-      inset: auto 8px 8px !important;
-      width: auto;
-      max-width: none;
-      max-height: 72dvh;
+      --tallest: 72dvh;
+      width: 100vw;
     }
     .columns {
       display: block;

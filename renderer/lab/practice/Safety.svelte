@@ -3,6 +3,7 @@
   import { brokenGuarantees, safetyProperties, type LabView } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { placeAtButton } from '../../ui/menus/place-popup.ts';
   import { violationSentence } from '../sentence.ts';
 
   let { view }: { view: LabView } = $props();
@@ -13,14 +14,6 @@
   const id = $props.id();
   let button: HTMLButtonElement;
   let list: HTMLDivElement;
-
-  function toggled({ newState }: ToggleEvent): void {
-    if (newState !== 'open') return;
-    const { right, top } = button.getBoundingClientRect();
-    const { clientWidth, clientHeight } = document.documentElement;
-    list.style.right = `${clientWidth - right}px`;
-    list.style.bottom = `${clientHeight - top + 6}px`;
-  }
 </script>
 
 <button
@@ -33,7 +26,18 @@
 >
   <Icon name={isBroken ? 'warning' : 'check'} size={16} />{isBroken ? t.broken : t.holds}
 </button>
-<div bind:this={list} {id} class="menu" popover="auto" ontoggle={toggled}>
+<!-- The list can scroll, so the keyboard must reach it. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div
+  bind:this={list}
+  {id}
+  class="menu"
+  tabindex="0"
+  role="group"
+  aria-label={t.title}
+  popover="auto"
+  ontoggle={() => placeAtButton(list, button)}
+>
   <h3>{t.title}</h3>
   <ul>
     {#each guarantees as guarantee (guarantee)}
@@ -51,13 +55,8 @@
 
 <style>
   .menu {
-    position: fixed;
-    inset: auto;
-    width: min(330px, 90vw);
-    margin: 0;
+    width: 330px;
     padding: 12px 14px;
-    border: 0;
-    color: var(--ink);
     white-space: normal;
   }
   h3 {

@@ -4,7 +4,7 @@
   import { addDays, addMonths, startOfWeek, type Day } from '../../../src/api/shared/calendar.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Icon from '../Icon.svelte';
-  import { placeMenu } from '../menus/menu-keys.ts';
+  import { placePopup } from '../menus/place-popup.ts';
 
   interface Props {
     chosen: Day;
@@ -31,7 +31,7 @@
 
   onMount(() => {
     popup.showPopover();
-    placeMenu(popup, x, y);
+    placePopup(popup, x, y);
     focusDay();
   });
 
@@ -69,8 +69,6 @@
     if (!staysOpen) onclose();
   }
 </script>
-
-<svelte:window onresize={() => placeMenu(popup, x, y)} />
 
 {#snippet monthButton(label: string, months: 1 | -1)}
   <button

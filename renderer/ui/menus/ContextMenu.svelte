@@ -1,7 +1,8 @@
 <!-- A context menu. It closes when an item is chosen, on Escape, and when it loses focus. -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { menuItems, moveInMenu, placeMenu } from './menu-keys.ts';
+  import { menuItems, moveInMenu } from './menu-keys.ts';
+  import { placePopup } from './place-popup.ts';
 
   interface Props {
     label: string;
@@ -17,7 +18,7 @@
 
   onMount(() => {
     menu.showPopover();
-    placeMenu(menu, x, y);
+    placePopup(menu, x, y);
     menuItems(menu)[0]?.focus();
   });
 

@@ -1,9 +1,10 @@
-<!-- A button that opens a menu below itself. The arrow keys move between its buttons, and Escape closes it. -->
+<!-- A button that opens a menu. The arrow keys move between its buttons, and Escape closes it. -->
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import Icon from '../Icon.svelte';
   import type { IconName } from '../icons.ts';
   import { menuItems, moveInMenu } from './menu-keys.ts';
+  import { placeAtButton } from './place-popup.ts';
 
   interface Props {
     label: string;
@@ -46,17 +47,13 @@
   async function toggled(event: ToggleEvent): Promise<void> {
     isOpen = event.newState === 'open';
     if (!isOpen) return;
-    const { right, bottom } = button.getBoundingClientRect();
-    menu.style.top = `${bottom + 6}px`;
-    menu.style.maxHeight = `calc(100vh - ${bottom + 18}px)`;
-    // Anchor the menu to the nearer side, so that it stays in place when the window is resized.
-    const { clientWidth } = document.documentElement;
-    const belowButton = right < clientWidth / 2 ? `100% - ${right}px` : `${clientWidth - right}px`;
-    menu.style.right = `clamp(0px, ${belowButton}, 100% - ${menu.offsetWidth + 8}px)`;
+    placeAtButton(menu, button);
     await tick();
     (menu.querySelector<HTMLElement>('[aria-current]') ?? menuItems(menu)[0])?.focus();
   }
 </script>
+
+<svelte:window onresize={() => isOpen && placeAtButton(menu, button)} />
 
 <button
   bind:this={button}
@@ -90,9 +87,6 @@
 </div>
 
 <style>
-  .menu {
-    max-width: calc(100vw - 16px);
-  }
   .menu :global(small) {
     color: var(--ink-3);
     font-size: var(--text-hint);

@@ -26,10 +26,3 @@ export function moveInMenu(event: KeyboardEvent, menu: Element): void {
   event.preventDefault();
   next.focus();
 }
-
-/** Moves an open menu as close to a point as the window allows. */
-export function placeMenu(menu: HTMLElement, x: number, y: number): void {
-  const { clientWidth, clientHeight } = document.documentElement;
-  menu.style.left = `${Math.min(x, clientWidth - menu.offsetWidth - 12)}px`;
-  menu.style.top = `${Math.max(12, Math.min(y, clientHeight - menu.offsetHeight - 12))}px`;
-}
