@@ -82,6 +82,14 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
     await checkScreen(ana, 'raft-panel-no-majority');
   });
 
+  await step('the election can be stepped back, and played to its end again', async () => {
+    await ana.get('election-back').press('Enter');
+    await ana.page.locator('[data-testid=raft-election]:not([data-step=failure])').waitFor();
+    expect(await ana.get('election-pause').getAttribute('aria-label')).toBe('Play');
+    await ana.get('election-pause').press('Enter');
+    await ana.get('raft-step').getByText('This round fails').waitFor();
+  });
+
   await step('the save status names no entry for text that is not committed', async () => {
     await ana.page.evaluate(`window.raftpad.setSettings({ words: 'raft', showRaftPanel: false })`);
     await ana.get('raft-panel').waitFor({ state: 'detached' });

@@ -2,14 +2,18 @@
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import type { IconName } from '../../../ui/icons.ts';
   import { electionStages } from '../replay/election-steps.ts';
   import { electionSentence } from './election-sentence.ts';
+  import type { SlowLog } from './slow-log.svelte.ts';
   import type { ReplayedElection } from './slow-motion.ts';
   import Voters, { type VoterLabel } from './Voters.svelte';
 
-  let { election }: { election: ReplayedElection } = $props();
+  let { log, election }: { log: SlowLog; election: ReplayedElection } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.live.panel);
+  const controls = $derived(i18n.messages.lab);
   const { step, unreachable } = $derived(election);
   const hasWon = $derived(step.stages.includes('leader'));
   const hasFailed = $derived(step.type === 'failure' || step.type === 'reunion');
@@ -24,6 +28,12 @@
   }
 </script>
 
+{#snippet control(testId: string, icon: IconName, label: string, onclick: () => void)}
+  <button type="button" class="button quiet square" aria-label={label} title={label} data-testid={testId} {onclick}>
+    <Icon name={icon} size={16} />
+  </button>
+{/snippet}
+
 <Voters label={t.election.voters} voters={step.voters.map(labelOf)} />
 <div class={{ failed: hasFailed }} data-testid="raft-election" data-step={step.type} data-stage={step.stage}>
   <strong>{t.election.title}</strong>
@@ -37,6 +47,16 @@
       </li>
     {/each}
   </ol>
+  <span class="controls">
+    {@render control('election-back', 'previous', controls.stepBack, () => log.step(-1))}
+    {@render control(
+      'election-pause',
+      log.isPaused ? 'play' : 'pause',
+      log.isPaused ? controls.start : controls.pause,
+      () => log.toggle(),
+    )}
+    {@render control('election-step', 'next', controls.step, () => log.step(1))}
+  </span>
 </div>
 <p role="status" title={sentence} data-testid="raft-step">{sentence}</p>
 
@@ -56,6 +76,11 @@
   }
   strong {
     font-weight: 600;
+  }
+  .controls {
+    display: flex;
+    align-self: center;
+    margin: -8px -8px -8px -6px;
   }
   ol {
     display: flex;

@@ -56,7 +56,7 @@
   {:else}
     <LogTail newestFirst={frame?.state.newestFirst ?? []} {commitIndex} />
   {/if}
-  <SlowMotion isOn={isSlow} hasLeader={leader !== null} replayed={frame?.replayed ?? null} />
+  <SlowMotion {log} isOn={isSlow} hasLeader={leader !== null} replayed={frame?.replayed ?? null} />
   <div role="status">
     {#if warning !== ''}<p data-testid="raft-warning">{warning}</p>{/if}
   </div>

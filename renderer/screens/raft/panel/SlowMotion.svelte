@@ -4,9 +4,16 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import CommitReplay from './CommitReplay.svelte';
   import ElectionReplay from './ElectionReplay.svelte';
+  import type { SlowLog } from './slow-log.svelte.ts';
   import type { Replayed } from './slow-motion.ts';
 
-  let { isOn, hasLeader, replayed }: { isOn: boolean; hasLeader: boolean; replayed: Replayed | null } = $props();
+  interface Props {
+    log: SlowLog;
+    isOn: boolean;
+    hasLeader: boolean;
+    replayed: Replayed | null;
+  }
+  let { log, isOn, hasLeader, replayed }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.live.panel.slowMotion);
   const stepNumber = $derived(replayed?.type === 'election' ? replayed.stepNumber : replayed?.steps.length);
@@ -26,7 +33,7 @@
     />{t.label}
   </label>
   {#if replayed?.type === 'election'}
-    <ElectionReplay election={replayed} />
+    <ElectionReplay {log} election={replayed} />
   {:else if replayed?.type === 'commit'}
     <CommitReplay commit={replayed} />
   {:else if isOn && hasLeader}

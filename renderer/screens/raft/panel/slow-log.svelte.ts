@@ -1,6 +1,7 @@
 import { traceDelayMs } from '../../../../src/api/cluster/trace.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { LiveRecorder } from '../live-recorder.svelte.ts';
+import { HeldElection } from './held-election.ts';
 import { followerDelayMs, isSameState, type PanelState } from './panel-state.ts';
 import { RecentLog } from './recent-log.svelte.ts';
 import { slowFrameAt, type Replayed, type SlowFrame } from './slow-motion.ts';
@@ -23,6 +24,10 @@ export class SlowLog {
   #frame = $state.raw<PanelFrame | null>(null);
   #isSettled = $state(false);
   #tracedCommitIndex = $state(0);
+  #held: HeldElection | null = null;
+  #isPaused = $state(false);
+  /** Holds the election on the screen. Null if there is none. */
+  #hold: (() => HeldElection) | null = null;
 
   constructor({ connection, member }: Pick<AppState, 'connection' | 'member'>, isSlow: () => boolean) {
     this.#log = new RecentLog({ connection, member });
@@ -51,6 +56,31 @@ export class SlowLog {
     return this.#tracedCommitIndex;
   }
 
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  /** Pauses or resumes the replay of an election. */
+  toggle(): void {
+    const isPaused = !this.#isPaused;
+    this.#control((held) => (held.isPaused = isPaused));
+  }
+
+  step(by: 1 | -1): void {
+    this.#control((held) => held.step(by));
+  }
+
+  #control(change: (held: HeldElection) => void): void {
+    this.#held ??= this.#hold?.() ?? null;
+    if (this.#held !== null) change(this.#held);
+    this.#isPaused = this.#held?.isPaused === true;
+  }
+
+  #release(): void {
+    this.#held = null;
+    this.#isPaused = false;
+  }
+
   /** Plays until the returned function is called. */
   #play(recorder: LiveRecorder, member: AppState['member']): () => void {
     let momentMs = -Infinity;
@@ -66,7 +96,12 @@ export class SlowLog {
       const dueMs = latestMs - (this.#frame?.state.role === 'leader' ? 0 : followerDelayMs);
       // A leader that steps down waits for the followers' moment instead of going back to it.
       momentMs = Math.min(latestMs, Math.max(momentMs, dueMs));
-      const slow = slowFrameAt(replay, momentMs);
+      this.#held?.advance(replay, tickMs);
+      if (this.#held?.frame === null) this.#release();
+      const heldFrame = this.#held?.frame ?? null;
+      const slow = heldFrame === null ? slowFrameAt(replay, momentMs) : { ...heldFrame, isPlaying: true };
+      const { replayed } = slow;
+      this.#hold = replayed?.type === 'election' ? () => new HeldElection(replay, momentMs, replayed.stepNumber) : null;
       const frame = described(slow, recorder);
       const content = JSON.stringify(frame);
       const isLevel = this.#log.state !== null && isSameState(slow.state, this.#log.state);
@@ -83,6 +118,7 @@ export class SlowLog {
     return () => {
       clearInterval(timer);
       recorder.stop();
+      this.#release();
       this.#frame = null;
       this.#isSettled = false;
     };

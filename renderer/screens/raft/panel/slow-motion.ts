@@ -60,6 +60,13 @@ export function slowFrameAt(replay: Replay, nowMs: number): SlowFrame {
   return { state, replayed: last !== null && stillDescribes(last, state) ? last.replayed : null, isPlaying: false };
 }
 
+/** Returns a frame for each step of the election that is replayed at `atMs`, as far as the trace goes. */
+export function electionFramesAt(replay: Replay, atMs: number): SlowFrame[] {
+  const election = electionAt(replay, atMs);
+  const starts = new Set(election.timed.map(({ startMs }) => startMs));
+  return [...starts].flatMap((startMs) => electionFrame(replay, election, startMs) ?? []);
+}
+
 /** The last step stays on screen for as long as it describes the state. A reunion says nothing about the log. */
 function stillDescribes({ state, replayed }: SlowFrame, present: TracedPanelState): boolean {
   const isReunion = replayed?.type === 'election' && replayed.step.type === 'reunion';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { slowFrameAt } from '../../../../renderer/screens/raft/panel/slow-motion.ts';
+import { HeldElection } from '../../../../renderer/screens/raft/panel/held-election.ts';
+import { electionStepMs, slowFrameAt } from '../../../../renderer/screens/raft/panel/slow-motion.ts';
 import { Recording } from '../../../../renderer/screens/raft/replay/recording.ts';
 import type { TracedMessageKind, TracedRole, TraceLine } from '../../../../src/api/cluster/trace.ts';
 import { idOf, laptops, line, role, startMs, states } from './example-trace.ts';
@@ -278,4 +279,26 @@ describe('a part that is missing from the trace is named, and not invented', () 
   it('but a leader that was elected before the trace began is no election', () => {
     expect(sentencesOf([line(chen, 150, role(chen, ana, 7)), ...states(3, 200, ana, 7)])).toEqual([]);
   });
+});
+
+it('a paused election stays at its step, can be stepped both ways, and plays on from there', () => {
+  const { replay } = new Recording([[idOf(chen), ''], ...laptops(3)], [...crash(), ...boWins(1_000, 2)]);
+  const held = new HeldElection(replay, startMs + 3_000, 2);
+  const shown = (): string | undefined => {
+    const replayed = held.frame?.replayed;
+    return replayed?.type === 'election' ? replayed.step.type : undefined;
+  };
+  held.advance(replay, 60_000);
+  expect(shown()).toBe('pre-vote');
+  held.step(-1);
+  held.step(-1);
+  expect(shown()).toBe('timeout');
+  for (let step = 0; step < 5; step += 1) held.step(1);
+  expect(shown()).toBe('win');
+  held.isPaused = false;
+  const played = [1, 2, 3].map(() => {
+    held.advance(replay, electionStepMs);
+    return shown();
+  });
+  expect(played).toEqual(['first-entry', 'first-commit', undefined]);
 });
