@@ -13,7 +13,18 @@ export const bugsEn = {
   challenge: 'Break this Raft',
   goal: 'Every laptop has this bug. Cut links, hold messages and switch laptops off until something goes wrong.',
   won: 'You broke it.',
-  borrowed: 'The example’s own steps already cause this failure, so it doesn’t count. Find your own way to break it.',
+  brokenRule: (rule: string): string => `Broken rule: ${rule}.`,
+  whyItMatters: {
+    'election-safety':
+      'Two leaders of one term can put different entries at one index, and nobody can tell them apart.',
+    'log-matching': 'Followers compare only one index and term, so they will never notice or repair the difference.',
+    'leader-completeness':
+      'Followers copy the leader’s log, so an entry that was confirmed as safe will be overwritten.',
+    'state-machine-safety': 'An applied entry is never taken back, so these members will disagree for good.',
+    'exactly-once': 'A client that gets no answer sends its command again, so a payment could be made twice.',
+    'linearizable-reads': 'A client can be told that its write is done, and then read an older value.',
+    progress: 'Without an election there is no leader, so nothing can be committed.',
+  },
   changed: 'You have changed the example, so its description no longer applies.',
   backToExample: 'Back to the example',
   handIn: 'Copy the link to hand in',

@@ -121,6 +121,7 @@ export const labEn = {
   slider: 'Time',
   continue: 'Continue from here',
   forked: 'Continuing from here.',
+  replaced: 'This is a new run.',
   return: 'Back to previous run',
   failed: 'The simulation cannot continue. Your notes are not affected. Choose a lesson to start again.',
   refused: 'That is not possible right now.',

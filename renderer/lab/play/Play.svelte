@@ -111,7 +111,9 @@
 <svelte:window
   onkeydown={(event: KeyboardEvent) => handleKey(event, commands, () => (dialog = 'keys'))}
   onfocus={() => void findFailedRun()}
+  onpagehide={() => play.store()}
 />
+<svelte:document onvisibilitychange={() => play.store()} />
 
 <main data-testid="play" ontogglecapture={({ newState }) => newState === 'open' && shown.player.pause()}>
   <Scaled width={1280} height={720}>

@@ -3,7 +3,6 @@ import {
   playedClients,
   type PlayAction,
   type PlayAnswer,
-  type PlayRemark,
   type PlayRequest,
 } from '../../../src/api/checked-run/play.ts';
 import type { RunNetwork } from '../../../src/api/checked-run/run-network.ts';
@@ -14,21 +13,7 @@ import { callsUntil, type RunCall } from '../checked/run-calls.ts';
 import { RunPlayer, type RunExtender } from '../checked/run-player.svelte.ts';
 import { fetchCodeVersion, pollCode, sendPlayRequest } from './play-connection.ts';
 import { verdictSince } from './replay-verdict.ts';
-
-/** A run as the page shows it. */
-interface Version {
-  readonly run: CheckedRun;
-  /**
-   * The run to replay. It is kept across replays, because a program with a syntax error would otherwise lose all its
-   * steps.
-   */
-  readonly original: CheckedRun;
-  readonly codeVersion: string;
-  /** Shown until the next change. */
-  readonly remark: Exclude<PlayRemark, { type: 'refused' }> | null;
-}
-
-const maxUndos = 100;
+import { limitVersions, storedVersions, storeVersions, type ShownVersion, type Version } from './run-versions.ts';
 
 /** An interactive run of a student's program, with its undo history. */
 export class PlayState implements RunExtender {
@@ -37,7 +22,7 @@ export class PlayState implements RunExtender {
   readonly #toast: ToastState;
   #stages: readonly CheckStage[];
   #version: Version;
-  #earlier = $state.raw<readonly { readonly version: Version; readonly step: number }[]>([]);
+  #earlier = $state.raw<readonly ShownVersion[]>([]);
   /** The newest version of the student's code that has played a run here. */
   #codeVersion: string;
   #isReplaying = $state(false);
@@ -49,12 +34,16 @@ export class PlayState implements RunExtender {
     this.command = command;
     this.#toast = toast;
     this.#stages = $state.raw(stages);
-    this.#version = $state.raw({ run, original: run, codeVersion, remark: null });
+    // The CLI knows only its latest run, which may be an undone one, or a replay that a syntax error has cut short.
+    const stored = storedVersions();
+    const last = stored.pop();
+    this.#earlier = stored;
+    this.#version = $state.raw(last?.version ?? { run, original: run, codeVersion, remark: null });
     this.#codeVersion = $state(codeVersion);
-    this.player = new RunPlayer(run, this);
+    this.player = new RunPlayer(this.run, this);
     // The student knows the steps, and need not read each sentence.
     this.player.changeSpeed(2);
-    this.player.show(run.steps.length);
+    this.player.show(last?.step ?? run.steps.length);
   }
 
   get run(): CheckedRun {
@@ -172,6 +161,15 @@ export class PlayState implements RunExtender {
     });
   }
 
+  /** Call this before the page is unloaded. */
+  store(): void {
+    storeVersions(this.#versions);
+  }
+
+  get #versions(): readonly ShownVersion[] {
+    return [...this.#earlier, { version: this.#version, step: this.player.shownStep }];
+  }
+
   async #replay(original: CheckedRun): Promise<void> {
     this.player.pause();
     this.#isReplaying = true;
@@ -191,18 +189,19 @@ export class PlayState implements RunExtender {
       isOwnReplay && answer.remark?.type === 'replayed'
         ? { ...answer.remark, verdict: verdictSince(this.run, run, answer.remark.verdict) }
         : answer.remark;
+    const isEmptyReplay = request.type === 'replay' && request.run.steps.length === 0;
     const isRefusal = remark?.type === 'refused';
     if (isRefusal) this.#toast.show(i18n.messages.lab.played.refusals[remark.reason]);
     if (isRefusal && request.type === 'act' && run.steps.length === request.step) return false;
 
     this.#stages = stages;
     this.#codeVersion = codeVersion;
-    this.#earlier = [...this.#earlier, { version: this.#version, step: this.player.shownStep }].slice(-maxUndos);
+    this.#earlier = limitVersions(this.#versions);
     this.#show({
       run,
       original: request.type === 'replay' ? request.run : run,
       codeVersion,
-      remark: isRefusal ? null : remark,
+      remark: isRefusal || isEmptyReplay ? null : remark,
     });
     return true;
   }

@@ -9,6 +9,7 @@ import type { ReplayVerdict } from '../../../src/api/checked-run/play.ts';
 export function verdictSince(seen: CheckedRun, replayed: CheckedRun, verdict: ReplayVerdict): ReplayVerdict {
   if (verdict === 'unknown') return verdict;
   if (hasFailed(replayed)) return hasFailed(seen) ? verdict : 'new';
+  if (replayed.steps.length === 0) return 'unknown';
   const isCompleted = handlerHints(seen).length > 0 && handlerHints(replayed).length === 0;
   return hasFailed(seen) || isCompleted ? 'gone' : 'none';
 }

@@ -4,9 +4,10 @@
 -->
 <script lang="ts">
   import { labBugIds, type LabBugId } from '../../../src/simulation/lab/bugs.ts';
+  import { brokenGuarantees, type SafetyViolation } from '../../../src/simulation/lab/view/view.ts';
   import Segments from '../../ui/Segments.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import type { BugExample } from './kept-run.ts';
+  import type { BugExample } from './kept-runs.ts';
   import type { PracticeState } from './practice-state.svelte.ts';
   import { violationSentence } from '../sentence.ts';
 
@@ -15,30 +16,39 @@
   const words = $derived(t.each[example.bug]);
   const isBroken = $derived((practice.view?.broken ?? null) !== null);
   const harm = $derived(practice.view?.harms?.at(-1));
+  const isWon = $derived(example.mode === 'challenge' && harm !== undefined);
+
+  const scrollCardToTop = ({ parentElement }: HTMLElement): void => parentElement?.scrollTo(0, 0);
 
   function choose(bug: LabBugId): void {
     practice.beginExample({ bug, mode: example.mode === 'challenge' ? 'challenge' : 'on' });
   }
 </script>
 
+{#snippet brokenRule(violation: SafetyViolation)}
+  {const guarantee = $derived(brokenGuarantees[violation.kind])}
+  {t.brokenRule(i18n.messages.lab.safety[guarantee])}
+  {violationSentence(violation, i18n.messages.lab)}
+  {t.whyItMatters[guarantee]}
+{/snippet}
+
 <div>
+  <!-- First, because a phone shows only the top of the card. -->
+  {#if isWon && harm !== undefined}
+    <p class="result" role="status" data-testid="challenge-won" {@attach scrollCardToTop}>
+      <b>{t.won}</b>
+      {@render brokenRule(harm)}
+    </p>
+    <button type="button" class="button primary" data-testid="challenge-copy" onclick={oncopy}>{t.handIn}</button>
+  {/if}
   <select class="input" aria-label={t.bug} data-testid="bug" bind:value={() => example.bug, choose}>
     {#each labBugIds as bug (bug)}<option value={bug}>{t.each[bug].name}</option>{/each}
   </select>
   {#if example.mode === 'challenge'}
-    <p><b>{words.mistake}</b> {t.goal}</p>
-    {#if harm !== undefined && practice.isExampleViolation}
-      <p class="result broken" role="status" data-testid="challenge-borrowed">{t.borrowed}</p>
-    {:else if harm !== undefined}
-      <p class="result" role="status" data-testid="challenge-won">
-        {t.won}
-        {violationSentence(harm, i18n.messages.lab)}
-      </p>
-      <button type="button" class="button primary" data-testid="challenge-copy" onclick={oncopy}>{t.handIn}</button>
-    {/if}
+    <p><b>{words.mistake}</b> {isWon ? '' : t.goal}</p>
   {:else if example.mode === 'changed'}
     <p data-testid="bug-changed"><b>{words.mistake}</b> {t.changed}</p>
-    {#if harm !== undefined}<p class="result broken" role="status">{violationSentence(harm, i18n.messages.lab)}</p>{/if}
+    {#if harm !== undefined}<p class="result broken" role="status">{@render brokenRule(harm)}</p>{/if}
     <button type="button" class="button soft" onclick={() => practice.beginAgain()}>{t.backToExample}</button>
   {:else}
     <Segments

@@ -74,8 +74,10 @@
 
   $effect(() => {
     practice.onOutcome = (outcome) => {
-      if (outcome !== 'forked') toast.show(t[outcome]);
-      else toast.show(t.forked, { label: t.return, run: () => practice.returnToDiscarded() });
+      if (outcome === 'forked') toast.show(t.forked, { label: t.return, run: () => practice.returnToDiscarded() });
+      else if (outcome === 'replaced')
+        toast.show(t.replaced, { label: t.return, run: () => practice.returnToPrevious() });
+      else toast.show(t[outcome]);
     };
   });
   watch(
@@ -225,6 +227,16 @@
                   </button>
                 {/each}
                 <hr />
+                {#if practice.hasPreviousRun}
+                  <button
+                    type="button"
+                    role="menuitem"
+                    data-testid="previous-run"
+                    onclick={() => practice.returnToPrevious()}
+                  >
+                    <Icon name="back" />{t.return}
+                  </button>
+                {/if}
                 <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}>
                   <Icon name="copy" />{t.menu.copyMoment}
                 </button>

@@ -1,7 +1,7 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import type { runLinkPrefix } from '../../../src/api/checked-run/run-link.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
-import { decodeLink, encodeLink } from '../../../src/simulation/lab/link.ts';
+import { decodeLink, encodeLink, withEnds } from '../../../src/simulation/lab/link.ts';
 import {
   allExtensions,
   decodeMoment,
@@ -23,7 +23,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { OpenedRun } from '../checked/read-run.ts';
 import { repairActions, restartLeaderActions, splitAction } from './composed-actions.ts';
 import { CourseProgress } from './course-progress.svelte.ts';
-import { keepRun, keptRun, type BugExample } from './kept-run.ts';
+import { KeptRuns, type BugExample, type KeptRun } from './kept-runs.ts';
 import { LabWorker } from './lab-worker.ts';
 import { openingSentence, sentenceFor, type NarrationStrings } from '../sentence.ts';
 import { applyFrame, type LabFrame, type LabRequest, type TaskState } from './session.ts';
@@ -41,6 +41,13 @@ const longestFrameMs = 60;
 /** The logs of most lessons already contain the first three. */
 const exampleWords = ['bread', 'rope', 'map', 'tent', 'cup', 'jam', 'rice', 'pen', 'ink', 'hat'];
 
+/** Where a run comes from. */
+interface RunOrigin {
+  /** The lesson ID or moment that the run started from. */
+  readonly beginning: string | LabMoment;
+  readonly example: BugExample | null;
+}
+
 type BeginOptions = Omit<Extract<LabRequest, { type: 'begin' }>, 'type' | 'from'>;
 
 /** The practice lab of this window. It keeps its state while the user looks at other screens. */
@@ -57,12 +64,12 @@ export class PracticeState {
   #endMs = $state(0);
   #task = $state.raw<TaskState | null>(null);
   #example = $state.raw<BugExample | null>(null);
-  #isExampleViolation = $state(false);
+  readonly #kept = new KeptRuns();
+  #hasPreviousRun = $state(this.#kept.previous !== null);
   readonly #progress = new CourseProgress();
   #isPlaying = $state(false);
   #speed = $state<number>(speeds.indexOf(1));
   #moment = '';
-  /** The lesson ID or moment that the run started from. */
   #beginning: string | LabMoment = '';
   #mustResume = false;
   /** Whether a lesson has paused the simulation. Any action resumes it. */
@@ -75,8 +82,8 @@ export class PracticeState {
   prediction = $state<'yes' | 'no' | null>(null);
   /** The screen shows this run instead of the simulation. */
   openedRun = $state.raw<OpenedRun | null>(null);
-  /** Called when an action was impossible, failed, or discarded a part of the recording. */
-  onOutcome: (outcome: 'refused' | 'failed' | 'forked') => void = () => undefined;
+  /** Called when an action was impossible, failed, discarded a part of the recording, or set the run aside. */
+  onOutcome: (outcome: 'refused' | 'failed' | 'forked' | 'replaced') => void = () => undefined;
 
   /** `Thread` runs `worker.ts`. */
   constructor(Thread: new () => Worker) {
@@ -124,9 +131,8 @@ export class PracticeState {
   get example(): BugExample | null {
     return this.#example;
   }
-  /** Whether the example's own actions are enough to cause this run's failure. */
-  get isExampleViolation(): boolean {
-    return this.#isExampleViolation;
+  get hasPreviousRun(): boolean {
+    return this.#hasPreviousRun;
   }
   get extensions(): Extensions {
     return this.#setUp?.extensions ?? allExtensions;
@@ -140,7 +146,7 @@ export class PracticeState {
   }
   /** Whether this tab has a run or a task to return to after a reload. */
   get hasWorkInTab(): boolean {
-    return keptRun() !== null || this.#progress.placeInTab !== null;
+    return this.#kept.current !== null || this.#progress.placeInTab !== null;
   }
   /** Whether a task has paused the simulation until the user acts. */
   get isWaiting(): boolean {
@@ -162,8 +168,9 @@ export class PracticeState {
     const task = this.#task;
     const example = this.#example;
     if (moment === null) return this.#moment;
-    if (task !== null && task.atMs <= moment.atMs) return encodeLink({ moment, task });
-    return encodeLink(example === null || example.mode === 'challenge' ? { moment } : { moment, example: example.bug });
+    if (task !== null && task.atMs <= moment.atMs) return withEnds(encodeLink({ moment, task }));
+    const isExample = example !== null && example.mode !== 'challenge';
+    return withEnds(encodeLink(isExample ? { moment, example: example.bug } : { moment }));
   }
 
   /** Returns the sentence about the shown moment. */
@@ -177,7 +184,7 @@ export class PracticeState {
   /** Shows the lab, and resumes it if it was running. The first call returns to this tab's run or the course, or starts free practice. */
   enter(): void {
     if (this.#worker !== null) return this.release();
-    if (this.#reopenKeptRun()) return;
+    if (this.#reopen(this.#kept.current)) return;
     const { place } = this.#progress;
     if (place === null) this.beginFreely(5);
     else this.begin(place.lesson, { position: place.task });
@@ -198,12 +205,13 @@ export class PracticeState {
     if (this.#mustResume) this.play();
   }
 
-  begin(from: string | LabMoment, options: BeginOptions = {}): void {
+  begin(from: string | LabMoment, options: BeginOptions = {}, origin: Partial<RunOrigin> = {}): void {
     const { task } = options;
     const isLesson = typeof from === 'string' || task !== undefined;
     this.#worker ??= new LabWorker(new this.#Thread(), (frame) => this.#take(frame));
-    this.#beginning = task?.lesson ?? from;
-    this.#example = isLesson || from.bug === undefined ? null : { bug: from.bug, mode: 'challenge' };
+    this.#beginning = origin.beginning ?? task?.lesson ?? from;
+    this.#example =
+      origin.example ?? (isLesson || from.bug === undefined ? null : { bug: from.bug, mode: 'challenge' });
     this.#written = isLesson ? 3 : from.actions.filter(({ action }) => action.type === 'write').length;
     this.prediction = this.openedRun = null;
     if (isLesson) this.#pauseForLesson();
@@ -222,8 +230,7 @@ export class PracticeState {
     const { bug, mode } = example;
     const moment = exampleMoment(bug);
     if (mode === 'challenge') this.begin({ ...moment, bug, actions: [], atMs: 0 });
-    else this.begin(mode === 'on' ? { ...moment, bug } : moment, { shownMs });
-    this.#example = example;
+    else this.begin(mode === 'on' ? { ...moment, bug } : moment, { shownMs }, { example });
   }
 
   beginAgain(): void {
@@ -244,8 +251,8 @@ export class PracticeState {
     if (example !== undefined && isInExample(moment, example)) {
       this.beginExample({ bug: example, mode: moment.bug === undefined ? 'off' : 'on' }, moment.atMs);
     } else {
-      this.begin(moment, { task });
-      if (example !== undefined && example === moment.bug) this.#example = { bug: example, mode: 'changed' };
+      const isChanged = example !== undefined && example === moment.bug;
+      this.begin(moment, { task }, { example: isChanged ? { bug: example, mode: 'changed' } : null });
     }
     if (task === undefined) this.pause();
     return true;
@@ -343,25 +350,34 @@ export class PracticeState {
     this.#request({ type: 'return' });
   }
 
-  /** Returns false if this tab has kept no run. */
-  #reopenKeptRun(): boolean {
-    const kept = keptRun();
+  /** Restores the run that was last set aside, without losing the current one. */
+  returnToPrevious(): void {
+    this.#reopen(this.#kept.previous);
+  }
+
+  /** Returns false if there is no such run. */
+  #reopen(kept: KeptRun | null): boolean {
     const link = kept && decodeLink(kept.link);
     if (kept === null || link === null) return false;
-    this.begin(link.moment, { task: link.task, shownMs: kept.shownMs });
-    this.#beginning = decodeMoment(kept.beginning ?? '') ?? this.#beginning;
-    this.#example = kept.example;
+    const beginning = decodeMoment(kept.beginning ?? '') ?? link.task?.lesson ?? link.moment;
+    this.begin(link.moment, { task: link.task, shownMs: kept.shownMs }, { beginning, example: kept.example });
     if (link.task === undefined) this.pause();
     return true;
   }
 
-  #keepRun(recording: string, shownMs: number): void {
-    const task = this.#task;
-    const moment = decodeMoment(recording);
-    if (moment === null || task?.isBorrowed === false) return keepRun(null);
-    const link = encodeLink(task === null ? { moment } : { moment, task });
-    const beginning = typeof this.#beginning === 'string' ? null : encodeMoment(this.#beginning);
-    keepRun({ link, shownMs, beginning, example: this.#example });
+  /** Returns true if this has set another run aside. */
+  #keepRun({ recording, task }: LabFrame, { beginning, example }: RunOrigin): boolean {
+    const moment = recording === null ? null : decodeMoment(recording);
+    if (moment === null) return false;
+    const run = {
+      link: encodeLink(task === null ? { moment } : { moment, task }),
+      shownMs: this.#view?.atMs ?? 0,
+      beginning: typeof beginning === 'string' ? null : encodeMoment(beginning),
+      example,
+    };
+    const hasDisplaced = this.#kept.keep(task?.isBorrowed === false ? null : run);
+    this.#hasPreviousRun = this.#kept.previous !== null;
+    return hasDisplaced;
   }
 
   #pauseForLesson(): void {
@@ -385,12 +401,17 @@ export class PracticeState {
   }
 
   #request(request: LabRequest): void {
+    // Another run may have begun by the time that the frame arrives.
+    const origin = { beginning: this.#beginning, example: this.#example };
     void this.#worker?.request(request).then((frame) => {
       if (frame === null) {
         this.pause();
-        this.onOutcome('failed');
-      } else if (frame.isRefused) this.onOutcome('refused');
+        return this.onOutcome('failed');
+      }
+      const hasDisplaced = this.#keepRun(frame, origin);
+      if (frame.isRefused) this.onOutcome('refused');
       else if (frame.hasForked) this.onOutcome('forked');
+      else if (hasDisplaced) this.onOutcome('replaced');
     });
   }
 
@@ -412,12 +433,10 @@ export class PracticeState {
     this.#view = applyFrame(this.#view, frame);
     if (JSON.stringify(frame.setUp) !== JSON.stringify(this.#setUp)) this.#setUp = frame.setUp;
     this.#endMs = frame.endMs;
-    this.#isExampleViolation = frame.isExampleViolation;
     if (frame.history !== null) this.#history = frame.history;
     if (frame.timeline !== null) this.#timeline = frame.timeline;
     if (frame.moment !== null) this.#moment = frame.moment;
     this.#takeTask(frame.task);
-    if (frame.recording !== null) this.#keepRun(frame.recording, this.#view.atMs);
     if (frame.needsLookAhead) this.#request({ type: 'look-ahead' });
     if (this.#view.broken !== null && !this.isPast) this.pause();
     // Round up: links use whole milliseconds, and the one for a solved challenge must include the failure.

@@ -1,5 +1,4 @@
 import { Lab } from '../../../src/simulation/lab/lab.ts';
-import { isViolationFromExample } from '../../../src/simulation/lab/challenge.ts';
 import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { encodeMoment } from '../../../src/simulation/lab/moment.ts';
@@ -60,8 +59,6 @@ export interface LabFrame {
   readonly moment: string | null;
   /** Like `moment`, but for the end of the recording. */
   readonly recording: string | null;
-  /** Whether the example's own actions are enough to cause this run's failure. */
-  readonly isExampleViolation: boolean;
   /** True if an action was impossible. */
   readonly isRefused: boolean;
   /** True if the request discarded a part of the recording. */
@@ -110,7 +107,6 @@ export class LabSession {
   private isBorrowed = false;
   private readonly stuckWatch = new StuckWatch();
   private sent: LabView | null = null;
-  private readonly borrowedHarms = new WeakMap<Lab, boolean>();
   private historyMs = 0;
   private sentHistory: readonly PastMessage[] = [];
 
@@ -133,7 +129,6 @@ export class LabSession {
       task: this.taskState(),
       moment: isRunning ? null : encodeMoment(this.lab.moment(this.shownMs)),
       recording: isRunning ? null : encodeMoment(this.lab.moment()),
-      isExampleViolation: this.isExampleViolation(),
       isRefused: !isPossible,
       hasForked,
       needsLookAhead: !this.isSolving && this.progress !== null && this.stuckWatch.isDue(this.progress, this.lab),
@@ -320,26 +315,18 @@ export class LabSession {
     this.tasks = this.tasks.flatMap((task) => task.rewound(this.lab) ?? []);
   }
 
-  /** Cached per run, because it requires a replay. */
-  private isExampleViolation(): boolean {
-    const { lab, cores } = this;
-    if (!lab.hasHarm) return false;
-    const isBorrowed = this.borrowedHarms.get(lab) ?? isViolationFromExample(cores, lab.moment());
-    this.borrowedHarms.set(lab, isBorrowed);
-    return isBorrowed;
-  }
-
   private taskState(): TaskState | null {
     const { progress, shownMs, isSolving } = this;
     if (progress === null) return null;
     const { lesson, position, start, done } = progress;
     const ticked = progress.doneAt(shownMs);
     const answer = progress.answerAt(shownMs);
-    const isWaiting = progress.holdsTime && shownMs >= this.lab.nowMs;
+    const isPresent = shownMs >= this.lab.nowMs;
+    const isWaiting = progress.holdsTime && isPresent;
     const isUntouched = shownMs >= start.atMs && shownMs < progress.firstEventMs;
-    const isStuck =
-      progress.hasStrayedAt(shownMs) || (!isSolving && shownMs >= this.lab.nowMs && this.stuckWatch.isStuck(progress));
+    const isStuck = progress.hasStrayedAt(shownMs) || (!isSolving && isPresent && this.stuckWatch.isStuck(progress));
     const hasSteps = progress.task.solution !== undefined;
+    const needsSteps = isWaiting || isStuck || (isPresent && !isSolving && this.stuckWatch.mustRepeat(progress));
     return {
       lesson: lesson.id,
       task: position,
@@ -353,7 +340,7 @@ export class LabSession {
       isUntouched,
       wasReset: this.wasReset && progress === this.tasks[0],
       isStuck,
-      isFollowed: hasSteps && !isWaiting && !isStuck && progress.isFollowedAt(this.lab, shownMs),
+      isFollowed: hasSteps && !needsSteps && progress.isFollowedAt(this.lab, shownMs),
       isBorrowed: this.isBorrowed,
     };
   }

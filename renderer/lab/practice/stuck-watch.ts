@@ -4,6 +4,8 @@ import type { TaskProgress } from '../../../src/simulation/lab/lessons/lesson.ts
 
 /** About a second of playback. */
 const shortestIntervalMs = 40;
+/** This verdict takes the longest to reach, and has already tried waiting this long. */
+const stuckIntervalMs = 400;
 
 /** Finds out when a task can no longer be finished. Looking ahead is slow, so each result is kept while it can hold. */
 export class StuckWatch {
@@ -11,6 +13,11 @@ export class StuckWatch {
 
   isStuck(progress: TaskProgress): boolean {
     return !progress.isComplete && this.known.get(progress)?.outlook === 'stuck';
+  }
+
+  /** Whether the student has done the task's steps in vain, and doing them again would work. */
+  mustRepeat(progress: TaskProgress): boolean {
+    return !progress.isComplete && this.known.get(progress)?.outlook === 'repeat';
   }
 
   isDue(progress: TaskProgress, lab: Lab): boolean {
@@ -26,8 +33,9 @@ export class StuckWatch {
   lookAhead(progress: TaskProgress, lab: Lab): void {
     if (!this.isDue(progress, lab)) return;
     const outlook = outlookOf(progress, lab);
-    // Time alone can only make it too late to act. A longer run takes longer to copy, so it is checked less often.
-    const intervalMs = Math.max(shortestIntervalMs, (lab.nowMs - progress.start.atMs) / 4);
-    this.known.set(progress, { outlook, untilMs: outlook === 'act' ? lab.nowMs + intervalMs : Infinity });
+    // Time alone can make the steps fail or work. A longer run takes longer to copy, so it is checked less often.
+    const ageMs = lab.nowMs - progress.start.atMs;
+    const intervalMs = outlook === 'stuck' ? Math.max(stuckIntervalMs, ageMs) : Math.max(shortestIntervalMs, ageMs / 4);
+    this.known.set(progress, { outlook, untilMs: outlook === 'watch' ? Infinity : lab.nowMs + intervalMs });
   }
 }

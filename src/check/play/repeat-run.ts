@@ -77,7 +77,7 @@ function verdictOf(before: CheckedRun, after: CheckedRun, isComplete: boolean): 
   const main = earlier.find((failure) => failure !== 'own-state');
   if (main !== undefined && present.includes(main)) return 'same';
   if (present.length > 0) return 'other';
-  return isComplete && !earlier.includes('own-state') ? 'gone' : 'unknown';
+  return isComplete && after.steps.length > 0 && !earlier.includes('own-state') ? 'gone' : 'unknown';
 }
 
 /** Returns the broken rules, followed by the violated guarantee. */

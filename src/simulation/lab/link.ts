@@ -30,8 +30,12 @@ export function encodeLink({ moment, task, example }: LabLink): string {
   return example === undefined ? text : `example,${example};${text}`;
 }
 
-/** Returns null if the text contains no moment. An unknown lesson or example is left out, so that the moment still opens. */
-export function decodeLink(text: string): LabLink | null {
+/** Many a shortened link is a valid link to another run, so one that is shared says where it ends. */
+export const withEnds = (link: string): string => `begin;${link};end`;
+
+/** Returns null if the text contains no moment, or has lost its end. An unknown lesson or example is left out, so that the moment still opens. */
+export function decodeLink(link: string): LabLink | null {
+  const text = /^begin;(.*);end$/.exec(link)?.[1] ?? link;
   const [prefix = '', kind, name, ...numbers] = /^(lesson|example),([\w-]+)(?:,(\d+),(\d+),(\d+))?;/.exec(text) ?? [];
   const moment = decodeMoment(text.slice(prefix.length));
   if (moment === null) return null;

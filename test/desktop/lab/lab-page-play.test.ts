@@ -103,6 +103,9 @@ it('a student reproduces Figure 8 by hand, fixes the program, and replays the ru
   writeFileSync(program, 'half a change');
   await verdict('other');
   expect(await page.getByTestId('run-prints').innerText()).toContain('SyntaxError');
+  // The CLI now has only the run that the syntax error has cut short.
+  await page.reload();
+  await page.getByTestId('run-prints').waitFor();
   writeFileSync(program, sourceWith());
   await verdict('gone');
   await page.keyboard.press('p');

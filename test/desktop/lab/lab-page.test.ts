@@ -159,6 +159,22 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
       expect(await task(page)).toBe('The network splits 0');
     });
 
+    it('includes a run that new settings have replaced, also after a reload', async () => {
+      const page = await openTab(await newProfile(), `${onDisk}#paper;5;1;600;time-out,0@1;write,0,rope@200`);
+      const logsWithRope = page.locator('[data-testid=lab-log][data-texts*=rope]');
+      await page.getByTestId('extension-preVote').click();
+      await expect.poll(() => logsWithRope.count()).toBe(0);
+      await page.getByRole('button', { name: 'Back to previous run' }).click();
+      await expect.poll(() => logsWithRope.count()).toBe(5);
+      await page.getByTestId('laptops-3').click();
+      await page.getByTestId('lesson-partition').click();
+      await page.getByTestId('lesson').waitFor();
+      await page.reload();
+      await page.getByTestId('menu-button').click();
+      await page.getByTestId('previous-run').click();
+      await expect.poll(() => logsWithRope.count()).toBe(5);
+    });
+
     it('gains nothing from a classmate’s link to a finished lesson', async () => {
       const classmate = await openTab(await newProfile());
       await solve(classmate, 3);
@@ -229,7 +245,9 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
     await get('menu-button').click();
     await get('copy-moment').click();
     await get('toast').waitFor();
-    expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/^raftpad:\/\/practice#5;2;300;/);
+    expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(
+      /^raftpad:\/\/practice#begin;5;2;300;.*;end$/,
+    );
     await page.close();
   });
 

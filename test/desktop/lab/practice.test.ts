@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { labEn } from '../../../renderer/i18n/en/lab.ts';
 import { encodeRunFile } from '../../../src/api/checked-run/run-link.ts';
-import { labBugIds, labBugs } from '../../../src/simulation/lab/bugs.ts';
+import { labBugIds } from '../../../src/simulation/lab/bugs.ts';
 import { exampleRun } from '../../api/checked-run/example-run.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
@@ -200,16 +200,13 @@ describe('the practice lab', () => {
     await expect.poll(() => app.get('safety').innerText()).toBe('All rules hold');
   });
 
-  it('does not count a modified example as breaking Raft', async () => {
+  it('says when an example has been modified', async () => {
     await app.get('lesson-bugs').click();
     await app.get('bug-skip').click();
     await app.get('bug-harm').waitFor();
     await app.get('menu-button').click();
     await app.get('lab-write').click();
     await app.get('bug-changed').waitFor();
-    await open(`double-vote;${labBugs['double-vote'].moment}`);
-    await app.get('challenge-borrowed').waitFor();
-    expect(await app.get('challenge-won').count()).toBe(0);
   });
 
   it("labels the differences from Figure 2 in the leader's inspector", async () => {

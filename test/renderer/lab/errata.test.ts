@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { LabSession } from '../../../renderer/lab/practice/session.ts';
-import { isViolationFromExample } from '../../../src/simulation/lab/challenge.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
 import { decodeMoment, exampleMoment, isInExample } from '../../../src/simulation/lab/moment.ts';
 import { coreWithBug, correctCore } from '../../simulation/lab/cores.ts';
@@ -83,14 +82,7 @@ describe("a bug's example run", () => {
     actions: [...example.actions, { atMs: 170, action: { type: 'slow-disk', member: 3 } } as const],
   };
 
-  it('does not count as solving the challenge, even with an extra action', () => {
-    expect([example, extended].map((run) => isViolationFromExample(cores, run))).toEqual([true, true]);
+  it('is no longer the example after an extra action', () => {
     expect([example, extended].map((run) => isInExample(run, bug))).toEqual([true, false]);
-  });
-
-  it('is not confused with a run that has the same steps but different timing', () => {
-    const actions = example.actions.map((each) => (each.atMs > 1 ? { ...each, atMs: each.atMs + 1 } : each));
-    expect(new Lab(cores[bug], { ...example, actions }).hasHarm).toBe(true);
-    expect(isViolationFromExample(cores, { ...example, actions })).toBe(false);
   });
 });

@@ -192,9 +192,12 @@ export class TaskProgress {
     while (!this.isComplete && lab.nowMs < toMs && !lab.hasEnded && !this.holdsTime) this.advance(lab, toMs);
   }
 
-  /** Performs the solution, and runs the lab until the task is complete. Returns false if the solution does not work. */
-  solve(lab: Lab): boolean {
-    for (const action of this.task.solution?.(lab.view()) ?? []) lab.act(action);
+  /**
+   * Performs the solution, apart from its first `skipped` actions, and runs the lab until the task is complete. Returns
+   * false if the solution does not work.
+   */
+  solve(lab: Lab, skipped = 0): boolean {
+    for (const action of this.task.solution?.(lab.view()).slice(skipped) ?? []) lab.act(action);
     this.update(lab);
     this.run(lab, lab.nowMs + patienceMs);
     return this.isComplete;

@@ -51,14 +51,6 @@ describe('a task says that it is stuck', () => {
     expect(attempt.act({ type: 'start', member: ana }).wait(400).task).toMatchObject({ isStuck: true, done: 0 });
   });
 
-  it('if Dee is switched off after the word has reached her, until the user writes again', () => {
-    const attempt = new Attempt('replication', 1).act(write(ana)).wait(200);
-    expect(attempt.task.isStuck).toBe(false);
-    expect(attempt.act(stop(dee)).task.isStuck).toBe(true);
-    expect(attempt.act(write(ana)).task.isStuck).toBe(false);
-    expect(attempt.wait(200).task.done).toBe(1);
-  });
-
   it.each<[string, number, LabAction[]]>([
     ['partition', 0, [{ type: 'heal-all' }]],
     ['same-order', 0, [stop(chen)]],
@@ -136,6 +128,17 @@ describe('a task is never called stuck', () => {
   it.each([10, 20, 30, 40, 50])('while a student watches for %i ms before splitting the vote', (ms) => {
     const attempt = new Attempt('split-vote', 0).wait(ms).act(stop(ana)).wait(100).act({ type: 'align-timers' });
     expect([attempt.wait(1_200).task.done, attempt.wasEverStuck]).toEqual([2, false]);
+  });
+
+  it('if Dee is switched off after the word has reached her, because writing again works', () => {
+    const attempt = new Attempt('replication', 1).act(write(ana)).wait(200).act(stop(dee)).wait(100);
+    expect(attempt.task).toMatchObject({ isFollowed: false, done: 0 });
+    expect([attempt.act(write(ana)).wait(200).task.done, attempt.wasEverStuck]).toEqual([1, false]);
+  });
+
+  it.each([0, 40, 100])('if the timers are aligned %i ms before Ana stops, because aligning again works', (ms) => {
+    const attempt = new Attempt('split-vote', 0).act({ type: 'align-timers' }).wait(ms).act(stop(ana)).wait(40);
+    expect([attempt.act({ type: 'align-timers' }).wait(1_200).task.done, attempt.wasEverStuck]).toEqual([2, false]);
   });
 
   it('after an unrelated action, or the right ones in an order that works', () => {
