@@ -80,8 +80,11 @@ export function unsentLines({ text, edits }: UnsentEdits): string {
   return inlineCommentsAsText(lines.join('\n').trim());
 }
 
-/** Returns the comments and other text that `changes` insert and that `text` lacks, without comment markup. */
-export function missingInsertions(changes: ChangeSet, text: Text): string[] {
+/**
+ * Returns the comments and other text that `changes` insert and that `text` lacks, without comment markup. Leaves out
+ * the threads in `heldThreads`.
+ */
+export function missingInsertions(changes: ChangeSet, text: Text, heldThreads: readonly string[] = []): string[] {
   const present = text.toString();
   const withoutMarks = withoutCriticMarks(present);
   const missing: string[] = [];
@@ -89,9 +92,11 @@ export function missingInsertions(changes: ChangeSet, text: Text): string[] {
     const source = inserted.toString();
     const words = withoutCriticMarks(source).trim();
     if (!withoutMarks.includes(words)) missing.push(words);
-    for (const mark of criticMarksIn(source))
-      if (mark.type === 'comment' && !present.includes(mark.source))
-        missing.push(readableComment(readComment(mark.source).text));
+    for (const mark of criticMarksIn(source)) {
+      if (mark.type !== 'comment' || present.includes(mark.source)) continue;
+      const { signature, text: comment } = readComment(mark.source);
+      if (!heldThreads.some((key) => key === signature?.thread)) missing.push(readableComment(comment));
+    }
   });
   return missing;
 }

@@ -19,7 +19,7 @@
   const t = $derived(i18n.messages);
   const scope = $derived(visit.link.welcome?.scope);
   const answer = $derived(visit.search.answer.query.trim() === '' ? null : visit.search.answer);
-  const rows = $derived(answer?.hits.filter(({ line }) => visit.notes.find(line.note) !== null) ?? listed());
+  const rows = $derived(answer?.hits.flatMap(asItIsNow) ?? listed());
   const virtual = new VirtualList({ items: () => rows, keyOf: ({ line }) => line.note, estimatedRowPx: 70 });
   let list = $state.raw<HTMLElement | null>(null);
   let scroller: HTMLElement;
@@ -37,6 +37,13 @@
   function open({ line, match }: SearchHit): void {
     rememberPosition();
     visit.show(line.note, match?.place);
+  }
+
+  /** A result keeps its place, but its note may have been renamed, paused or unshared since the search. */
+  function asItIsNow(hit: SearchHit): SearchHit | [] {
+    const line = visit.notes.find(hit.line.note);
+    if (line === null) return [];
+    return { ...hit, line, titleMatches: line.title === hit.line.title ? hit.titleMatches : [] };
   }
 
   function listed(): SearchHit[] {

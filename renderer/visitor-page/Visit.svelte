@@ -3,6 +3,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { LinkKeys } from '../../src/visitor-channel/link-keys.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
+  import { openDialogs } from '../ui/dialogs/open-dialogs.ts';
   import Spinner from '../ui/feedback/Spinner.svelte';
   import Toast from '../ui/feedback/Toast.svelte';
   import { watch } from '../ui/watch.svelte.ts';
@@ -33,13 +34,21 @@
     () => name,
     (greeted) => link.connect(greeted),
   );
+  watch(
+    () => openDialogs.size,
+    (count) => count > 0 && visit.history.letBackCloseDialog(),
+  );
+  watch(
+    () => visit.isUploading,
+    (isUploading) => (isUploading ? undefined : visit.waitingEditors.closeSoon()),
+  );
   $effect(() => unsent.storeForNextPage());
   onDestroy(() => visit.stop());
 
   /** Prompts before closing a tab with a photo on its way, or text that the browser refused to store. */
   function beforeUnload(event: BeforeUnloadEvent): void {
     unsent.store();
-    if (!unsent.isStored || photos.isAdding) event.preventDefault();
+    if (!unsent.isStored || visit.isUploading) event.preventDefault();
   }
 
   function onStorage(): void {

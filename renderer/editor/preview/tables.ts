@@ -9,6 +9,7 @@ import { directionOf, type Direction } from '../../../src/markdown/direction.ts'
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { columnsOf, type Alignment } from '../../../src/markdown/table-columns.ts';
 import { gridColumnsOf } from '../syntax/table-grid.ts';
+import { MissingCell } from './missing-cell.ts';
 import type { Preview } from './preview.ts';
 
 function wrappersWith(attributes: Readonly<Record<string, string>>): Record<Direction, BlockWrapper> {
@@ -32,6 +33,7 @@ export function decorateTable(table: SyntaxNode, preview: Preview): undefined {
   const attributes = { role: 'row', style: `--columns: ${gridColumnsOf(columns)}` };
   const row = Decoration.line({ class: 'cm-row', attributes });
   const headRow = Decoration.line({ class: 'cm-row cm-row-head', attributes });
+  const headCells = table.firstChild?.getChildren('TableCell').length ?? 0;
   const direction = directionOf(new VisibleText(preview.note, table.firstChild ?? table).text) ?? 'ltr';
   const wrappers = preview.isEditable ? editableWrappers : focusableWrappers;
   preview.wrap(wrappers[direction], preview.doc.lineAt(table.from).from, table.to);
@@ -45,6 +47,8 @@ export function decorateTable(table: SyntaxNode, preview: Preview): undefined {
     }
     preview.add(part.name === 'TableHeader' ? headRow : row, line.from);
     decorateCells(part, line.from, (column) => columns[column]?.alignment ?? 'start', preview);
+    for (let column = part.getChildren('TableCell').length; column < headCells; column += 1)
+      preview.add(Decoration.widget({ widget: new MissingCell(column), side: 1 }), line.to);
   });
 }
 

@@ -4,6 +4,9 @@
 -->
 <script lang="ts">
   import type { HTMLDialogAttributes } from 'svelte/elements';
+  import { on } from 'svelte/events';
+  import { watch } from '../watch.svelte.ts';
+  import { openDialogs } from './open-dialogs.ts';
 
   interface Props extends HTMLDialogAttributes {
     title: string;
@@ -24,6 +27,20 @@
     // The browser focuses the first control. If that is a button, it is usually Cancel, which Enter would then press.
     if (document.activeElement instanceof HTMLButtonElement) mainButton()?.focus();
   });
+
+  watch(
+    () => isOpen,
+    () => {
+      if (!isOpen) return undefined;
+      const element = dialog;
+      openDialogs.add(element);
+      const stopListening = on(element, 'close', () => element.open || openDialogs.delete(element));
+      return () => {
+        stopListening();
+        openDialogs.delete(element);
+      };
+    },
+  );
 
   function keydown(event: KeyboardEvent): void {
     const { key, target } = event;

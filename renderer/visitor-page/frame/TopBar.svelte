@@ -12,9 +12,15 @@
   import PhotoWarnings from './PhotoWarnings.svelte';
   import TextsToCopy from './TextsToCopy.svelte';
 
-  /** `onsave` saves a copy of the open note. */
-  let { visit, onsave, children }: { visit: VisitState; onsave?: (() => void) | undefined; children: Snippet } =
-    $props();
+  interface Props {
+    visit: VisitState;
+    /** Saves a copy of the open note. */
+    onsave?: (() => void) | undefined;
+    /** The screen's own banner. */
+    warning?: Snippet;
+    children: Snippet;
+  }
+  let { visit, onsave, warning, children }: Props = $props();
   const t = $derived(i18n.messages.visitorPage);
   const { link, text, unsent } = $derived(visit);
   /** Delay the warning, because a phone reconnects shortly after waking. */
@@ -22,6 +28,12 @@
   const whereabouts = $derived(unsent.isStored ? t.unsent.kept : t.unsent.notKept);
   const hasUnsent = $derived(text.isLate || unsent.comments.all.length > 0);
   let dialog = $state<'name' | 'waiting' | 'returned' | null>(null);
+  const texts = $derived(dialog === 'waiting' ? unsent.all : unsent.stranded);
+
+  // The text has arrived after all.
+  $effect(() => {
+    if (dialog !== 'name' && texts.length === 0) close();
+  });
 
   function close(): void {
     dialog = null;
@@ -33,8 +45,8 @@
   }
 </script>
 
-{#snippet show(texts: 'waiting' | 'returned')}
-  <button type="button" class="button quiet" data-testid="show-{texts}" onclick={() => (dialog = texts)}>
+{#snippet show(kind: 'waiting' | 'returned')}
+  <button type="button" class="button quiet" data-testid="show-{kind}" onclick={() => (dialog = kind)}>
     {t.unsent.show}
   </button>
 {/snippet}
@@ -80,6 +92,7 @@
       {#if onsave !== undefined}<button type="button" class="button quiet" onclick={onsave}>{t.copy.title}</button>{/if}
     </Banner>
   {/if}
+  {@render warning?.()}
   <PhotoWarnings photos={visit.photos} />
   {#if unsent.stranded.length > 0}
     <Banner rank="returned-text" title={t.unsent.title} testId="returned">{@render show('returned')}</Banner>
@@ -92,10 +105,7 @@
       {#if dialog === 'name'}
         <NameFields action={t.name.save} ondone={close} />
       {:else}
-        <TextsToCopy
-          texts={dialog === 'waiting' ? unsent.all : unsent.stranded}
-          hint={dialog === 'waiting' ? whereabouts : t.unsent.unconfirmed}
-        />
+        <TextsToCopy {texts} hint={dialog === 'waiting' ? whereabouts : t.unsent.unconfirmed} />
       {/if}
     </div>
     <div class="actions">
@@ -122,6 +132,7 @@
     border-bottom: 1px solid var(--hair);
   }
   .warnings {
+    overflow-y: auto;
     font-size: 13.5px;
     line-height: 1.35;
   }

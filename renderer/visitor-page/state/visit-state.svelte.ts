@@ -20,6 +20,7 @@ import { PendingPhotos } from './pending-photos.svelte.ts';
 import { UnsentTexts } from './unsent-texts.svelte.ts';
 import { VisitFiles } from './visit-files.svelte.ts';
 import { VisitHistory } from './visit-history.svelte.ts';
+import { WaitingEditors } from './waiting-editors.ts';
 
 /** A range of a note, or the heading that a link names. */
 type WantedPlace = Range | string;
@@ -34,6 +35,7 @@ export class VisitState {
   readonly files = new VisitFiles(this.connection);
   readonly noteLinks = new LinkedNotes(this.connection, this.notes);
   readonly history = new VisitHistory();
+  readonly waitingEditors = new WaitingEditors();
   readonly toast = new ToastState();
   readonly link: HostLink;
   readonly text: VisitorNotes;
@@ -63,12 +65,18 @@ export class VisitState {
     this.ownComments = new OwnComments(storage);
     this.connection.onConnected(() => {
       if (this.link.welcome !== null) this.unsent.welcomed(this.link.welcome.hostKey);
+      if (this.#query !== '') this.search.find(this.#query);
     });
   }
 
   /** True while something exists only in this tab, or is on its way to the host. */
   get #hasUnsafeWork(): boolean {
-    return this.text.waiting.length > 0 || !this.unsent.isStored || this.photos.isAdding;
+    return this.text.waiting.length > 0 || !this.unsent.isStored || this.isUploading;
+  }
+
+  /** Includes the pictures in pasted text. */
+  get isUploading(): boolean {
+    return this.photos.isAdding || this.files.isSending;
   }
 
   get canWrite(): boolean {
@@ -106,6 +114,7 @@ export class VisitState {
   }
 
   stop(): void {
+    this.waitingEditors.closeAll();
     this.#updates.stop();
     this.link.stop();
     this.link.end.stop();

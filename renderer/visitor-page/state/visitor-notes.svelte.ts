@@ -44,6 +44,7 @@ export class VisitorNotes {
   #progress = { persisted: '', atMs: 0 };
   /** A fingerprint of the stored edits, or empty if there are none. */
   #storedEdits = '';
+  #storedHeld = '[]';
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(connection: MemberConnection, storage: LinkStorage, titleInList: (note: string) => string | undefined) {
@@ -111,6 +112,13 @@ export class VisitorNotes {
     return this.#waiting.some(([waiting]) => waiting === note);
   }
 
+  /** The refused suggestions that an editor still holds. They are offered only if the page closes before a correction. */
+  get #awaitingCorrection(): TextToCopy[] {
+    return this.openNotes.held.flatMap((note) =>
+      (this.openNotes.sessionOf(note)?.refusedWordings ?? []).map((lines) => ({ title: this.#titleOf(note), lines })),
+    );
+  }
+
   /** Adds texts to `stranded`, unless they are there already. */
   offer(texts: readonly TextToCopy[]): void {
     for (const text of texts) {
@@ -144,8 +152,11 @@ export class VisitorNotes {
       title: this.#titleOf(note),
       unsent: unsentToJson(edits),
     }));
-    const isEmpty = waiting.length + this.#returned.length === 0;
-    this.#isStored = this.#storage.setItem('text', JSON.stringify({ waiting, returned: this.#returned })) || isEmpty;
+    const held = this.#awaitingCorrection;
+    const returned = [...this.#returned, ...held];
+    const isEmpty = waiting.length + returned.length === 0;
+    this.#isStored = this.#storage.setItem('text', JSON.stringify({ waiting, returned })) || isEmpty;
+    this.#storedHeld = JSON.stringify(held);
     this.#storedEdits = identify(unsent);
   }
 
@@ -175,7 +186,8 @@ export class VisitorNotes {
     if (persisted !== this.#progress.persisted) this.#progress = { persisted, atMs: performance.now() };
     this.#isSending = unsent.length > 0;
     this.#isLate = unsent.length > 0 && (!this.#isConnected || performance.now() - this.#progress.atMs >= lateMs);
-    if ((this.#isLate || unsent.length === 0) && identify(unsent) !== this.#storedEdits) this.store();
+    const areEditsDue = (this.#isLate || unsent.length === 0) && identify(unsent) !== this.#storedEdits;
+    if (areEditsDue || JSON.stringify(this.#awaitingCorrection) !== this.#storedHeld) this.store();
     if (unsent.length > 0) this.changed();
   }
 
