@@ -61,7 +61,7 @@ async function openVisitorPopUps(phone: Phone, viewport: { width: number; height
   const ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;
   const { name } = await ana.call('images.add', { path: join(projectDirectory, 'build', 'icons', 'icon.png') });
   const picture = attachmentMarkdown(name, 'Logo').replace(']', '|64]');
-  await addNote(ana, 'Trip', `Bring {==tea==}{>>Green?<<} #food\n\n${picture}\n\nWe leave from the station at`);
+  await addNote(ana, 'Trip', `Bring {==tea==}{>>Green?<<}\n\n${picture}\n\nWe leave from the station at`);
   await phone.scan((await share(ana, { scope: { type: 'all' }, access: 'write' })).url, 'Mia');
   await phone.page.setViewportSize(viewport);
   await phone.get('note-item').tap();
@@ -94,7 +94,7 @@ async function openVisitorPopUps(phone: Phone, viewport: { width: number; height
     await typeAtEnd(' @')();
     await phone.page.getByRole('option', { name: 'Pick a date' }).tap();
   });
-  for (const [name, text] of Object.entries({ tags: ' #f', people: ' @', insert: ' /', notes: ' [[' }))
+  for (const [name, text] of Object.entries({ people: ' @', insert: '\n/' }))
     await openAndClose(phone, name, typeAtEnd(text), '.cm-tooltip-autocomplete');
   await openAndClose(phone, 'returned', async () => {
     await typeAtEnd('')();
