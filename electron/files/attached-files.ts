@@ -1,11 +1,14 @@
-/** Saves copies of attached files. Raftpad never opens these files, or asks the system to open them. */
+/** Saves copies of attached files and diagrams. Raftpad never opens these files, or asks the system to open them. */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { lstat, mkdir } from 'node:fs/promises';
+import { lstat, mkdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { dialog, shell, type BrowserWindow } from 'electron';
 import { attachmentAddress, savedFileName } from '../../src/api/attachments/attachments.ts';
 import { isProgram } from '../../src/api/attachments/file-kinds.ts';
+import { safeFileName } from '../../src/api/files/file-names.ts';
+import { mayHaveLocation, withoutLocation } from '../../src/api/files/photo-location.ts';
 import type { AttachedFile } from '../../src/api/shell/shell.ts';
 import { markOrigin } from '../../src/storage/files/origin-mark.ts';
 import { replaceFile } from '../../src/storage/files/replace-file.ts';
@@ -27,6 +30,24 @@ export async function saveAttachment(
   });
   if (file === null) return null;
   await copy(name, dataFolder, file);
+  return path.basename(file);
+}
+
+/** Like `saveAttachment`, for an image that the window has drawn. `name` has no extension. */
+export async function savePng(
+  window: BrowserWindow,
+  { name, bytes }: { readonly name: string; readonly bytes: Uint8Array },
+  messages: Messages,
+): Promise<string | null> {
+  const fileName = `${safeFileName(name) || 'Raftpad'}.png`;
+  const file = await askWhereToSave(window, {
+    title: messages.saveAttachment,
+    fileName,
+    folder: 'downloads',
+    typeName: 'PNG',
+  });
+  if (file === null) return null;
+  await replaceFile(file, bytes, { isFromOthers: true });
   return path.basename(file);
 }
 
@@ -56,7 +77,8 @@ export async function showAttachment(
     const present = await lstat(file).catch(() => null);
     if (present === null) await copy(name, dataFolder, file);
     // Earlier releases did not mark their copies as downloads.
-    else if (present.isFile() && name.startsWith(await hashOfFile(file))) await markOrigin(file);
+    else if (present.isFile() && (await hashOf(createReadStream(file))) === (await hashOf(contentOf(name, dataFolder))))
+      await markOrigin(file);
     else continue;
     return shell.showItemInFolder(file);
   }
@@ -87,14 +109,18 @@ async function wantsProgram(window: BrowserWindow, fileName: string, messages: M
 }
 
 async function copy(name: string, dataFolder: string, file: string): Promise<void> {
-  async function* content(): AsyncGenerator<Uint8Array> {
-    yield* createReadStream(path.join(dataFolder, attachmentAddress(name)));
-  }
-  await replaceFile(file, content(), { isFromOthers: true });
+  await replaceFile(file, contentOf(name, dataFolder), { isFromOthers: true });
 }
 
-async function hashOfFile(file: string): Promise<string> {
+/** A photo that an earlier release has stored may still have its location. Other files are streamed unchanged. */
+async function* contentOf(name: string, dataFolder: string): AsyncGenerator<Uint8Array> {
+  const file = path.join(dataFolder, attachmentAddress(name));
+  if (mayHaveLocation(await buffer(createReadStream(file, { end: 11 })))) yield withoutLocation(await readFile(file));
+  else yield* createReadStream(file);
+}
+
+async function hashOf(content: AsyncIterable<Uint8Array>): Promise<string> {
   const hash = createHash('sha256');
-  for await (const piece of createReadStream(file)) hash.update(piece as Buffer);
+  for await (const piece of content) hash.update(piece);
   return hash.digest('hex');
 }

@@ -1,16 +1,17 @@
 import { Menu, type BrowserWindow, type MenuItemConstructorOptions } from 'electron';
+import type { MenuCommand } from '../../src/api/shell/app-commands.ts';
 import type { Messages } from '../messages.ts';
 
 const separator = { type: 'separator' } as const;
 
 /**
- * Shows a context menu with Cut, Copy and Paste, plus an item for adding a comment in a note. On macOS, it includes the
+ * Shows a context menu with Cut, Copy and Paste, plus a note's own commands. On macOS, it includes the
  * system's spelling suggestions. Elsewhere, the page checks spelling itself and calls `showEditMenu`.
  */
 export function showContextMenus(
   { webContents }: BrowserWindow,
   messages: () => Messages,
-  addComment: () => void,
+  runCommand: (command: MenuCommand) => void,
 ): void {
   webContents.on(
     'context-menu',
@@ -26,8 +27,11 @@ export function showContextMenus(
       }
       const items = editItems(messages(), { isEditable, ...editFlags });
       // The editor is the only editable element that is not a form control.
-      if (isEditable && !/^input|^text-area/.test(formControlType))
-        items.unshift({ label: messages().addComment, click: addComment }, separator);
+      if (isEditable && !/^input|^text-area/.test(formControlType)) {
+        const click = (): void => runCommand('copy');
+        items.splice(2, 0, { label: messages().copyAsMarkdown, enabled: selectionText !== '', click });
+        items.unshift({ label: messages().addComment, click: () => runCommand('comment') }, separator);
+      }
       Menu.buildFromTemplate([...suggestions, ...(suggestions.length > 0 ? [separator] : []), ...items]).popup();
     },
   );

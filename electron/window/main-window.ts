@@ -119,7 +119,7 @@ export class MainWindow {
     const { groups, settings, messages, onCrash } = this.#options;
     const window = openWindow(this.#options);
     const page = window.webContents;
-    showContextMenus(window, messages, () => this.send('menuCommand', 'comment'));
+    showContextMenus(window, messages, (command) => this.send('menuCommand', command));
     const closing = new WindowClosing({
       member: groups,
       keepsRunning: () => settings.current.keepRunning === true,

@@ -1,4 +1,4 @@
-/** Locks down the page: no navigation, new windows, permissions or requests to other origins. */
+/** Locks down the page: no navigation, new windows or requests to other origins, and no permission but to copy. */
 import { app, type Session } from 'electron';
 import { appOrigin } from './app-protocol.ts';
 
@@ -22,7 +22,10 @@ export function restrictPages(): void {
 }
 
 export function restrictSession(session: Session): void {
-  session.setPermissionRequestHandler((_contents, _permission, decide) => decide(false));
+  session.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>
+    // Writing an image to the clipboard. Reading it is a different permission.
+    decide(permission === 'clipboard-sanitized-write' && isAppUrl(requestingUrl)),
+  );
   session.setPermissionCheckHandler(() => false);
   session.setDevicePermissionHandler(() => false);
   session.on('will-download', (event) => event.preventDefault());

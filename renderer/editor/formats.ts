@@ -25,7 +25,7 @@ import * as styles from './commands/styles.ts';
 import { editorKeys } from './marks/editor-keys.ts';
 import { collapseSelection } from './marks/refusal.ts';
 import { chooseFiles, chooseImages } from './paste/dropped-files.ts';
-import { enlargePicture, resetPictureSize, stepPictureSize } from './preview/picture-size.ts';
+import { actOnPicture, enlargePicture, resetPictureSize, stepPictureSize } from './preview/picture-size.ts';
 import { insertTable } from './tables/table-commands.ts';
 
 export type FormatStrings = Messages['formatting'];
@@ -211,6 +211,8 @@ export function pictureBar({ picture }: FormatStrings, comment: BarButton): BarC
     { icon: 'smaller', label: picture.smaller, run: stepPictureSize(-1), key: editorKeys.smaller },
     { icon: 'larger', label: picture.larger, run: stepPictureSize(1), key: editorKeys.larger },
     { icon: 'usualSize', label: picture.usualSize, run: resetPictureSize },
+    { icon: 'copy', label: picture.copy, run: actOnPicture('copy') },
+    { icon: 'save', label: picture.save, run: actOnPicture('save') },
   ];
   return { label: picture.toolbar, buttons, last: comment };
 }

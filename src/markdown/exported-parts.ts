@@ -33,8 +33,13 @@ export function usedDefinitionsOf(note: ParsedNote): Set<number> {
 }
 
 /** Reads a `FencedCode` or a `CodeBlock`. `label` is the info string after the opening fence. */
-export function codeOf(block: SyntaxNode, note: ParsedNote): { readonly label: string; readonly code: string } {
-  const joined = (name: string): string => block.getChildren(name).reduce((text, part) => text + note.textOf(part), '');
+export function codeOf(
+  block: SyntaxNode,
+  note: ParsedNote,
+  clip = (range: SourceRange): SourceRange => range,
+): { readonly label: string; readonly code: string } {
+  const joined = (name: string): string =>
+    block.getChildren(name).reduce((text, part) => text + note.textOf(clip(part)), '');
   return { label: joined('CodeInfo'), code: joined('CodeText') };
 }
 

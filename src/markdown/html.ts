@@ -57,6 +57,25 @@ export function noteHtml(note: ParsedNote, target: HtmlTarget, places = linkAnch
   return new HtmlWriter(note, target, places).write();
 }
 
+/** Whether a node is left out, gives only its content, or appears with its own element. */
+export type Inclusion = 'none' | 'content' | 'element';
+
+/** A passage to render in the context of its note. */
+export interface NotePart {
+  readonly note: ParsedNote;
+  readonly content: SourceRange;
+  /** A node that contains all lines of the passage. */
+  readonly scope: SyntaxNode;
+  /** Text to leave out. */
+  readonly cuts: readonly SourceRange[];
+  inclusionOf(node: SyntaxNode): Inclusion;
+  numberOf(item: SyntaxNode): number | null;
+}
+
+export function partHtml(part: NotePart, target: HtmlTarget): string {
+  return new HtmlWriter(part.note, target, [], part).write();
+}
+
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 export const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (mark) => entities[mark] ?? mark);
 
@@ -125,7 +144,9 @@ class HtmlWriter {
   readonly #shown: VisibleText;
   /** The anchors of link targets, keyed by range. */
   readonly #anchors = new Map<string, string[]>();
-  readonly #usedDefinitions: ReadonlySet<number>;
+  /** Absent for a whole note. */
+  readonly #part: NotePart | undefined;
+  #usedDefinitions: ReadonlySet<number> | undefined;
   readonly #open = new OpenElements();
   readonly #hasRightToLeft: boolean;
   #columns: readonly TableColumn[] = [];
@@ -134,17 +155,17 @@ class HtmlWriter {
   #linkEnd = 0;
   #addressesLength = 0;
 
-  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkAnchor[]) {
+  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkAnchor[], part?: NotePart) {
     this.#note = note;
     this.#target = target;
-    this.#shown = new VisibleText(note);
+    this.#part = part;
+    this.#shown = new VisibleText(note, part?.scope, [], part?.cuts);
     this.#hasRightToLeft = hasRightToLeft(this.#shown.text);
     for (const { from, to, anchor } of places) {
       const anchors = this.#anchors.get(`${from} ${to}`) ?? [];
       anchors.push(target.idPrefix + anchor);
       this.#anchors.set(`${from} ${to}`, anchors);
     }
-    this.#usedDefinitions = usedDefinitionsOf(note);
   }
 
   /** Avoids recursion, because malicious text can be deeply nested. */
@@ -155,7 +176,7 @@ class HtmlWriter {
     let isAfterDetails = false;
     const writeText = (to: number, isEnd = false): void => {
       if (written === null || to <= written) return;
-      const whole = this.#shown.textOf({ from: written, to });
+      const whole = this.#shown.textOf(this.#clipped({ from: written, to }));
       const text = isAfterDetails ? whole.trimStart() : whole;
       html += escapeHtml(isEnd ? text.trimEnd() : text).replaceAll('\n', '<br>\n');
       written = to;
@@ -164,10 +185,12 @@ class HtmlWriter {
     this.#note.tree.iterate({
       enter: ({ name, from, to, node }) => {
         const { place } = kindOf(node);
-        if (place === 'mark') return false;
+        if (name === 'TableCell') this.#column = node.prevSibling?.prevSibling ? this.#column + 1 : 0;
+        const inclusion = place === 'mark' ? 'none' : (this.#part?.inclusionOf(node) ?? 'element');
+        if (inclusion === 'none') return false;
         writeText(from, isOneOf(name, partsOfDetails));
         isAfterDetails = isOneOf(name, partsOfDetails);
-        const markup = this.#markupOf(node);
+        const markup = inclusion === 'content' ? contentOnly : this.#markupOf(node);
         if (typeof markup === 'string') {
           html += markup;
           if (written !== null) written = Math.max(written, to);
@@ -190,6 +213,12 @@ class HtmlWriter {
     });
     // Remove the empty paragraphs left by `<details>` tags and comments on lines of their own.
     return html.replace(/<p(?: dir="\w+")?><\/p>\n/g, '');
+  }
+
+  #clipped(range: SourceRange): SourceRange {
+    const limits = this.#part?.content ?? range;
+    const from = Math.max(range.from, limits.from);
+    return { from, to: Math.max(from, Math.min(range.to, limits.to)) };
   }
 
   /** Returns undefined if the block can inherit its direction. */
@@ -224,7 +253,8 @@ class HtmlWriter {
       }
       case 'ListItem': {
         const isTask = node.firstChild?.nextSibling?.name === 'Task';
-        return block('li', attribute('value', String(note.numberOf(node) ?? '')) + (isTask ? ' class="task"' : ''));
+        const number = (this.#part ?? note).numberOf(node);
+        return block('li', attribute('value', String(number ?? '')) + (isTask ? ' class="task"' : ''));
       }
       case 'Blockquote': {
         const tone = calloutToneOf(node, note);
@@ -240,6 +270,7 @@ class HtmlWriter {
       case 'FrontMatter':
         return this.#properties(node);
       case 'LinkReference':
+        this.#usedDefinitions ??= usedDefinitionsOf(note);
         return this.#usedDefinitions.has(node.from) ? '' : block('p');
       case 'FootnoteDefinition':
         return block('div', ' class="footnote"');
@@ -253,8 +284,6 @@ class HtmlWriter {
         return [`<div class="table" style="--width: ${width}"><table>\n`, '</table></div>\n'];
       }
       case 'TableCell': {
-        const before = node.prevSibling?.prevSibling ?? null;
-        this.#column = before === null ? 0 : this.#column + 1;
         const { alignment = 'start', least = 0 } = this.#columns[this.#column] ?? {};
         const isHead = node.parent?.name === 'TableHeader';
         const end = this.#open.direction === 'rtl' ? 'left' : 'right';
@@ -313,11 +342,12 @@ class HtmlWriter {
   }
 
   #code(node: SyntaxNode): string {
-    const { label, code } = codeOf(node, this.#note);
+    const { label, code } = codeOf(node, this.#note, (range) => this.#clipped(range));
     const head = label === '' ? '' : `<small>${escapeHtml(label)}\n</small>`;
     const html = `<pre>${head}<code>${escapeHtml(code)}</code></pre>\n`;
     const diagram = diagramSourceOf(node, this.#note);
-    return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
+    const isWhole = this.#clipped(node).to - this.#clipped(node).from === node.to - node.from;
+    return diagram === null || !isWhole ? html : (this.#target.diagram?.(diagram, html) ?? html);
   }
 
   /** `<details>` isn't allowed inside `<p>`, so the paragraph is closed before each part and reopened after it. */

@@ -16,14 +16,14 @@ export class VisibleText {
   /** Each mark's position in `text`. */
   readonly #places: number[] = [];
 
-  /** `range` is the whole note or a single node. Nodes named in `omitted`, and the `cuts`, are dropped entirely. */
+  /** `range` is the whole note or a single node. Nodes named in `omitted` are dropped, and the `cuts` dropped or replaced. */
   constructor(
     note: ParsedNote,
     range: SyntaxNode = note.tree.topNode,
     omitted: NodeNames = [],
-    cuts: readonly SourceRange[] = [],
+    cuts: readonly (SourceRange & Partial<HiddenMark>)[] = [],
   ) {
-    const found: HiddenMark[] = cuts.map(({ from, to }) => ({ from, to, shown: '' }));
+    const found: HiddenMark[] = cuts.map(({ from, to, shown = '' }) => ({ from, to, shown }));
     range.cursor().iterate((node) => {
       const isOmitted = isOneOf(node.name, omitted);
       for (const mark of isOmitted ? [{ from: node.from, to: node.to, shown: '' }] : hiddenMarksOf(node, note))

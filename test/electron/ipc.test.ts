@@ -39,6 +39,8 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     openLink: note('openLink', undefined),
     showEditMenu: note('showEditMenu', null),
     copyText: note('copyText', undefined),
+    mayCopyAgain: note('mayCopyAgain', true),
+    savePng: note('savePng', null),
     chooseFile: note('chooseFile', { ticket: 'x', name: 'camp.raftpad' }),
     savePage: note('savePage', null),
     saveWordFile: note('saveWordFile', null),

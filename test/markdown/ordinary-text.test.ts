@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { clipboardHtml } from '../../renderer/screens/files/export/clipboard-html.ts';
 import { markdownToHtml } from '../../renderer/screens/files/export/note-markdown.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../src/markdown/visible-text.ts';
@@ -93,10 +92,9 @@ describe('<details> blocks', () => {
     expect(html).toContain('<td><details><summary>Costs</summary>Tent</details></td>');
   });
 
-  it('hide their tags in the editor, and are expanded when copied as HTML', () => {
+  it('hide their tags in the editor', () => {
     const text = '<details><summary><b>Costs</b></summary>Tent</details>';
     expect(editorText(text)).toBe('Costs\nTent');
-    expect(clipboardHtml(text)).toContain('<details open>');
   });
 });
 

@@ -19,6 +19,8 @@ export const toolbarPaths = {
   smaller: 'M4.5 10h11',
   larger: iconPaths.plus,
   usualSize: iconPaths.again,
+  copy: iconPaths.copy,
+  save: iconPaths.export,
   link: 'M8.6 11.4a2.8 2.8 0 0 0 4 0l2.4-2.4a2.8 2.8 0 0 0-4-4l-.9.9M11.4 8.6a2.8 2.8 0 0 0-4 0L5 11a2.8 2.8 0 0 0 4 4l.9-.9',
   list: 'M8 5.5h8.5M8 10h8.5M8 14.5h8.5M4 5.5h.01M4 10h.01M4 14.5h.01',
   task: 'M5.5 4h9A1.5 1.5 0 0 1 16 5.5v9a1.5 1.5 0 0 1-1.5 1.5h-9A1.5 1.5 0 0 1 4 14.5v-9A1.5 1.5 0 0 1 5.5 4M7.2 10.2l2 2 3.8-4.2',

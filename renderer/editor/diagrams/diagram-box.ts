@@ -12,7 +12,10 @@ export interface DiagramHost {
   /** Returns an image URL for the SVG of a `DiagramPicture`. */
   addressOf(encodedSvg: string): string;
   /** Enlarges a diagram to fill the window. */
-  enlarge(picture: Omit<DiagramPicture, 'type' | 'encodedSvg'> & Readonly<Record<'address' | 'label', string>>): void;
+  enlarge(
+    picture: Omit<DiagramPicture, 'type' | 'encodedSvg'> & Readonly<Record<'address' | 'label', string>>,
+    source: string,
+  ): void;
 }
 
 /** A diagram's DOM in the editor. It keeps the old image until the new one is ready, so that the text does not jump. */
@@ -24,6 +27,7 @@ export class DiagramBox {
   readonly #darkScheme = matchMedia('(prefers-color-scheme: dark)');
   readonly #repeat = (): void => this.#request(0);
   #source = '';
+  #drawnSource = '';
   #isBelowSource = false;
   #picture: HTMLElement | null = null;
   #drawing: DiagramPicture | null = null;
@@ -49,8 +53,13 @@ export class DiagramBox {
     if (this.#drawing === null) return false;
     const { encodedSvg, width, height, background } = this.#drawing;
     const address = this.#host.addressOf(encodedSvg);
-    this.#host.enlarge({ address, label: this.#host.words().title, width, height, background });
+    this.#host.enlarge({ address, label: this.#host.words().title, width, height, background }, this.#drawnSource);
     return true;
+  }
+
+  /** The source of the picture, which lags behind while the text has a mistake. Null if there is no picture yet. */
+  get drawnSource(): string | null {
+    return this.#drawing === null ? null : this.#drawnSource;
   }
 
   destroy(): void {
@@ -78,6 +87,7 @@ export class DiagramBox {
     this.dom.dataset['state'] = drawing.type;
     if (drawing.type === 'picture') {
       this.#drawing = drawing;
+      this.#drawnSource = this.#source;
       this.#picture = this.#imageOf(drawing);
       const hasButton = this.#isEditable && !this.#isBelowSource;
       return this.dom.replaceChildren(this.#picture, hasButton ? this.#editButton() : '');

@@ -49,15 +49,16 @@ export function pastedContent(words: PasteStrings, notify: (message: string) => 
   const handlers = EditorView.domEventHandlers({
     paste({ clipboardData: data }, view) {
       if (data === null || view.state.readOnly || isLiteralAt(view.state, view.state.selection.main.from)) return false;
-      const text = data.getData('text/plain');
+      const passage = readPassage(data);
+      const text = passage?.text ?? data.getData('text/plain');
       if (isUrl(text.trim()) && canBecomeLink(view.state)) {
         linkTo(view, addUrlScheme(text.trim()), false);
         return true;
       }
       // Markdown that was copied in Raftpad stays as it is.
-      const html = data.types.includes('text/markdown') ? '' : data.getData('text/html');
+      const html = passage !== null ? '' : data.getData('text/html');
       const content = html === '' ? 'unformatted' : readClipboardHtml(html);
-      if (content === 'unformatted') return pastePlainText(view, text, readPassage(data) !== null);
+      if (content === 'unformatted') return pastePlainText(view, text, passage !== null);
       if (content === 'too-large') {
         insertText(view, escapeWindowsPaths(text), 'input.paste');
         report(view, ['formatting']);

@@ -12,7 +12,7 @@ import { editorKeys } from '../marks/editor-keys.ts';
 import { replaceWithWidget } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 
-const diagramHost = Facet.define<DiagramHost>();
+export const diagramHost = Facet.define<DiagramHost>();
 
 export function diagrams(host: Omit<DiagramHost, 'addressOf'>, addressOf = diagramAddress): Extension {
   const keys = keymap.of([{ key: editorKeys.enlarge, run: enlargeAtCursor }]);
@@ -42,6 +42,12 @@ export function decorateDiagram({ from, to, node }: SyntaxNodeRef, preview: Prev
 }
 
 const boxes = new WeakMap<HTMLElement, DiagramBox>();
+
+/** Returns null unless the element belongs to a diagram that has been drawn. */
+export function diagramSourceShownBy(element: Element): string | null {
+  const dom = element.closest<HTMLElement>('.cm-diagram');
+  return (dom && boxes.get(dom)?.drawnSource) ?? null;
+}
 
 class Diagram extends WidgetType {
   readonly #source: string;

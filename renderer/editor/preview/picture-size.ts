@@ -10,7 +10,7 @@ import { nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { attachmentOf, type AttachmentRange } from './attachments.ts';
+import { attachmentHost, attachmentOf, type AttachmentRange, type FileAction } from './attachments.ts';
 
 /** In pixels. */
 const leastWidth = 48;
@@ -44,12 +44,22 @@ function currentPicture(state: EditorState): NotePicture | null {
   return picture !== null && to <= picture.to ? picture : null;
 }
 
-/** True if the selection is one picture and nothing else. */
-export function isPictureSelected(state: EditorState): boolean {
+/** Returns null unless the selection is one picture and nothing else. */
+export function selectedPicture(state: EditorState): AttachmentRange | null {
   const { from, to } = state.selection.main;
   const picture = currentPicture(state);
-  return picture?.from === from && picture.to === to;
+  return picture?.from === from && picture.to === to ? picture : null;
 }
+
+export const isPictureSelected = (state: EditorState): boolean => selectedPicture(state) !== null;
+
+export const actOnPicture =
+  (action: FileAction): Command =>
+  ({ state }) => {
+    const picture = currentPicture(state);
+    if (picture !== null) state.facet(attachmentHost)?.act(action, picture.name, picture.label);
+    return picture !== null;
+  };
 
 export const enlargePicture: Command = ({ state }) => {
   const picture = currentPicture(state);

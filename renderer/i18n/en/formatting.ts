@@ -66,7 +66,9 @@ export const formattingEn = {
   summary: 'Details',
   diagramSteps: ['Idea', 'Plan', 'Done'],
   picture: {
-    toolbar: 'Image size',
+    toolbar: 'Image',
+    copy: 'Copy image',
+    save: 'Save image…',
     enlarge: 'Enlarge the image',
     smaller: 'Make the image smaller',
     larger: 'Make the image larger',

@@ -9,6 +9,7 @@ export const frameEn = {
     close: 'Close',
     copy: 'Copy',
     copied: 'Copied',
+    selectionCopied: 'Selection copied',
     tryAgain: 'Try again',
     loadingShort: 'Loading…',
     details: 'Technical details',

@@ -60,7 +60,9 @@ export const formattingZhCN: typeof formattingEn = {
   summary: '详情',
   diagramSteps: ['想法', '计划', '完成'],
   picture: {
-    toolbar: '图片大小',
+    toolbar: '图片',
+    copy: '复制图片',
+    save: '保存图片…',
     enlarge: '查看大图',
     smaller: '缩小图片',
     larger: '放大图片',

@@ -10,6 +10,7 @@ export const frameZhCN: typeof frameEn = {
     close: '关闭',
     copy: '复制',
     copied: '已复制',
+    selectionCopied: '已复制所选内容',
     tryAgain: '重试',
     loadingShort: '正在加载…',
     details: '技术细节',

@@ -17,6 +17,7 @@ import { beginComment, nextComment } from '../../editor/comments/commands.ts';
 import { undoAtFocus } from '../../editor/menu-undo.ts';
 import { openFind } from '../../editor/find/find-commands.ts';
 import { toggleAllFolds, toggleFold } from '../../editor/outline/folding.ts';
+import { copySelectedMarkdown } from '../../editor/copy/selected-markdown.ts';
 import { chooseFiles, chooseImages } from '../../editor/paste/dropped-files.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { startSuggesting } from '../../review/start-suggesting.ts';
@@ -177,6 +178,11 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   copy: {
     icon: 'copy',
     run: onNote(async (note, app) => {
+      const state = app.panes.edited?.note === note ? app.panes.edited.view?.state : undefined;
+      if (state?.selection.main.empty === false) {
+        await app.shell.copyText(copySelectedMarkdown(state));
+        return app.toast.show(i18n.messages.app.selectionCopied);
+      }
       const typed = app.openNotes.sessionOf(note)?.text;
       await app.shell.copyText(typed ?? (await app.connection.call('notes.read', { note, local: true })).text);
       app.toast.show(i18n.messages.app.copied);

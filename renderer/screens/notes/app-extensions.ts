@@ -1,16 +1,14 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { findBar } from '../../editor/find/find-bar.ts';
-import { formattedCopy } from '../../editor/formatted-copy.ts';
 import { foldControls } from '../../editor/outline/fold-controls.ts';
 import { folding } from '../../editor/outline/folding.ts';
 import { pausingRemarks } from '../../editor/pausing-remarks.ts';
-import { diagrams } from '../../editor/preview/diagrams.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { DocumentSession } from '../../session/document-session.ts';
 import { pendingRanges } from '../../session/pending-ranges.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
-import { diagramHost } from '../shared/enlarge.ts';
+import { noteCopying } from './attachments/note-copying.ts';
 import { noteImages } from './attachments/note-images.ts';
 import { lastSeenText } from './history/last-seen.svelte.ts';
 import { noteSpelling } from './note-spelling.ts';
@@ -20,10 +18,9 @@ import { notePresence } from './presence/note-presence.ts';
 export function appExtensions(app: AppState, note: string, session: () => DocumentSession): Extension {
   return [
     noteImages(app),
-    diagrams(diagramHost),
     noteSpelling(app),
     findBar,
-    formattedCopy(async () => (await import('../files/export/clipboard-html.ts')).clipboardHtml),
+    noteCopying(app),
     folding,
     foldControls(() => i18n.messages.outline),
     // Keeps a few lines visible below the cursor.

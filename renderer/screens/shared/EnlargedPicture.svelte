@@ -9,6 +9,7 @@
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
   import Icon from '../../ui/Icon.svelte';
   import { isShortcut } from '../../ui/input/shortcuts.ts';
+  import type { PictureActions } from './picture-actions.ts';
 
   interface Props {
     address: string;
@@ -18,9 +19,11 @@
     height: number;
     /** A CSS colour. */
     background: string;
+    isDiagram?: boolean;
+    actions?: PictureActions | undefined;
     onclose: () => void;
   }
-  let { address, label, width, height, background, onclose }: Props = $props();
+  let { address, label, width, height, background, isDiagram = false, actions, onclose }: Props = $props();
 
   /** A small picture gets blurred beyond this factor. */
   const maxScale = 3;
@@ -50,9 +53,10 @@
     else closeDialog(event);
   }
 
-  /** Closes on cut or copy, so that the shortcut applies to the image selected in the note. */
+  /** Closes on cut or copy, so that the shortcut applies to the image selected in the note. A diagram is not selected. */
   function keydown(event: KeyboardEvent): void {
-    if (isShortcut(event, 'Mod-x') || isShortcut(event, 'Mod-c')) closeDialog(event);
+    if (isDiagram && isShortcut(event, 'Mod-c')) void actions?.copy();
+    else if (isShortcut(event, 'Mod-x') || isShortcut(event, 'Mod-c')) closeDialog(event);
   }
 </script>
 
@@ -62,6 +66,20 @@
       <button type="button" class="button" data-testid="zoom-picture" onclick={() => void toggleZoom()}>
         {isZoomed ? t.formatting.picture.fit : t.formatting.picture.actualSize}
       </button>
+    {/if}
+    {#if actions !== undefined}
+      {#each ['copy', 'save'] as const as action (action)}
+        {const name = $derived(t.formatting.picture[action])}
+        <button
+          type="button"
+          class="button square"
+          aria-label={name}
+          title={name}
+          onclick={() => void actions[action]()}
+        >
+          <Icon name={action === 'copy' ? 'copy' : 'export'} />
+        </button>
+      {/each}
     {/if}
     <button type="button" class="button square" aria-label={t.app.close} title={t.app.close} onclick={closeDialog}>
       <Icon name="close" />

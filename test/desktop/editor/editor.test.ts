@@ -149,9 +149,9 @@ describe('the editor', () => {
     const copied = await app.page.evaluate(`(() => {
       const clipboardData = new DataTransfer();
       document.activeElement.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }));
-      return clipboardData.getData('text/plain');
+      return [clipboardData.getData('text/plain'), clipboardData.getData('application/x-raftpad-passage+json')];
     })()`);
-    expect(copied).toBe('| Tent | 120 |\n| - | -: |');
+    expect(copied).toEqual(['Tent\t120', expect.stringContaining(JSON.stringify('| Tent | 120 |\n| - | -: |'))]);
   });
 
   it('draws the cursor inside the current table cell', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseCells, pasteCells } from '../../../renderer/editor/paste/pasted-cells.ts';
 import { beginPaste, carriedReferences } from '../../../renderer/editor/paste/references/carried-references.ts';
-import { readPassage, writePassage } from '../../../renderer/editor/paste/references/copied-passage.ts';
+import { lastPassage, passageEntry, readPassage } from '../../../renderer/editor/paste/references/copied-passage.ts';
 import { withInlineReferences } from '../../../renderer/editor/paste/references/inline-references.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
 
@@ -102,7 +102,7 @@ describe('a passage pasted from another note', () => {
 
   it('is read from the clipboard, even if this window has since copied something else', () => {
     const clipboard = clipboardWith(copy('‸a[^1]‸\n\n[^1]: A'));
-    writePassage(clipboard);
+    for (const [type, data] of Object.entries(passageEntry(lastPassage()!))) clipboard.setData(type, data);
     copy('‸a[^1]‸\n\n[^1]: B');
     expect(readPassage(clipboard)).toMatchObject({ definitions: '[^1]: A', title: '' });
   });

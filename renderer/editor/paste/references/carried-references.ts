@@ -35,8 +35,9 @@ export interface ReferenceHost {
 /** The passage from the latest paste or drop, or null if the text came from another app. */
 let arriving: CopiedPassage | null = null;
 
-export function beginPaste(data: Pick<ClipboardData, 'getData'> | null): void {
-  arriving = data && readPassage(data);
+/** With `isLiteral`, the text lands where Markdown has no effect, so a passage arrives as the text that its note shows. */
+export function beginPaste(data: ClipboardData | null, isLiteral = false): void {
+  arriving = data === null || (isLiteral && data.getData('text/plain') !== '') ? null : readPassage(data);
 }
 
 /** Both filters run after those of marks and comments. */
@@ -62,7 +63,8 @@ export function carriedReferences(host: ReferenceHost): Extension {
     if (names.length > 0)
       host.fetchAttachments?.(names, arriving.group, (name, newName) => renameAttachment(view, name, newName));
   });
-  return [Prec.lowest(record), Prec.highest(adjustReferences), fetchAttachments];
+  const asMarkdown = EditorView.clipboardInputFilter.of((text) => arriving?.text ?? text);
+  return [Prec.lowest(record), asMarkdown, Prec.highest(adjustReferences), fetchAttachments];
 }
 
 function renameAttachment(view: EditorView, name: string, newName: string): void {

@@ -1,16 +1,13 @@
 import { ViewPlugin } from '@codemirror/view';
+import { isLiteralAt } from '../../../../src/markdown/typing/nodes.ts';
 import { beginPaste } from './carried-references.ts';
-import { writePassage } from './copied-passage.ts';
 
-/** Connects `carriedReferences` to the system clipboard, and to drag and drop. */
-export const clipboardEvents = ViewPlugin.define(({ dom }) => {
+/** Tells `carriedReferences` what is about to be pasted or dropped. */
+export const clipboardEvents = ViewPlugin.define((view) => {
   const listening = new AbortController();
-  const { signal } = listening;
-  dom.addEventListener('paste', ({ clipboardData }) => beginPaste(clipboardData), { signal, capture: true });
-  dom.addEventListener('drop', ({ dataTransfer }) => beginPaste(dataTransfer), { signal, capture: true });
-  // These run after CodeMirror has written the text.
-  dom.addEventListener('copy', ({ clipboardData }) => writePassage(clipboardData), { signal });
-  dom.addEventListener('cut', ({ clipboardData }) => writePassage(clipboardData), { signal });
-  dom.addEventListener('dragstart', ({ dataTransfer }) => writePassage(dataTransfer), { signal });
+  const options = { signal: listening.signal, capture: true };
+  const isLiteral = (): boolean => isLiteralAt(view.state, view.state.selection.main.from);
+  view.dom.addEventListener('paste', ({ clipboardData }) => beginPaste(clipboardData, isLiteral()), options);
+  view.dom.addEventListener('drop', ({ dataTransfer }) => beginPaste(dataTransfer), options);
   return { destroy: () => listening.abort() };
 });

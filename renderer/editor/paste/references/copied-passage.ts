@@ -1,7 +1,12 @@
-/** Records what copied text refers to elsewhere in its note. The plain text on the clipboard remains exactly the selection. */
+/** Records the Markdown of copied text, and what it refers to elsewhere in its note. Other apps get only what the note shows. */
 import type { EditorState } from '@codemirror/state';
 import { attachmentsIn } from '../../../../src/api/attachments/attachments.ts';
-import { definitionsByKey, definitionsNeededBy, labelsOf } from '../../../../src/markdown/labels.ts';
+import {
+  definitionsByKey,
+  definitionsNeededBy,
+  labelsOf,
+  type LabelDefinition,
+} from '../../../../src/markdown/labels.ts';
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { contains } from '../../../../src/markdown/typing/nodes.ts';
@@ -16,21 +21,29 @@ export interface NoteOrigin {
 }
 
 export interface CopiedPassage extends NoteOrigin {
+  /** The selection as Markdown. */
   readonly text: string;
   /** The footnotes and link definitions that the text needs but does not contain, as Markdown. */
   readonly definitions: string;
+  /** Set if the clipboard has the passage as an image, whose HTML contains this ID. */
+  readonly imageId?: string;
 }
 
 /** The part of `DataTransfer` that is used here. */
 export interface ClipboardData {
   getData(type: string): string;
-  setData(type: string, data: string): void;
 }
 
 const mediaType = 'application/x-raftpad-passage+json';
 
-/** Also kept in memory, because "Paste as plain text" hides all other types on the clipboard. */
+/** Also kept in memory, because "Copy as Markdown" and images cannot add a type of their own to the clipboard. */
 let lastCopy: CopiedPassage | null = null;
+
+export const lastPassage = (): CopiedPassage | null => lastCopy;
+
+export function setLastPassage(passage: CopiedPassage | null): void {
+  lastCopy = passage;
+}
 
 export function recordCopy(state: EditorState, text: string, origin: NoteOrigin): void {
   const definitions = text.includes('[') ? definitionsForSelection(state) : '';
@@ -39,22 +52,25 @@ export function recordCopy(state: EditorState, text: string, origin: NoteOrigin)
   lastCopy = { ...origin, title, text, definitions };
 }
 
-/** Adds the recorded passage to a clipboard that has its text, for other windows and browsers. */
-export function writePassage(data: ClipboardData | null): void {
-  const passage = data && readPassage(data);
-  if (passage !== null) data?.setData(mediaType, JSON.stringify(passage));
-}
+/** Returns the entry that lets any Raftpad window or visitor's page paste a passage exactly. */
+export const passageEntry = (passage: CopiedPassage): Record<string, string> => ({
+  [mediaType]: JSON.stringify(passage),
+});
 
-/** Returns null if the text comes from another app. */
-export function readPassage(data: Pick<ClipboardData, 'getData'>): CopiedPassage | null {
+/** Returns null if the text comes from another app, or is pasted as plain text. */
+export function readPassage(data: ClipboardData): CopiedPassage | null {
+  const passage = parsePassage(data.getData(mediaType));
+  if (passage !== null || lastCopy === null) return passage;
   const text = data.getData('text/plain').replaceAll('\r\n', '\n');
-  const passage = parsePassage(data.getData(mediaType)) ?? lastCopy;
-  return passage?.text === text ? passage : null;
+  const { imageId } = lastCopy;
+  const isLast =
+    text === '' ? imageId !== undefined && data.getData('text/html').includes(imageId) : text === lastCopy.text;
+  return isLast ? lastCopy : null;
 }
 
 export const lastCopyMemory = {
   save: (): CopiedPassage | null => (lastCopy !== null && hasReferences(lastCopy) ? lastCopy : null),
-  restore: (saved: CopiedPassage): void => void (lastCopy = saved),
+  restore: setLastPassage,
 };
 
 const hasReferences = ({ text, title, definitions }: CopiedPassage): boolean =>
@@ -75,12 +91,16 @@ function definitionsForSelection(state: EditorState): string {
   if (!doc.toString().includes(']:')) return '';
   // Without a selection, the editor copies the line.
   const copied = selection.main.empty ? doc.lineAt(selection.main.head) : selection.main;
-  const { references, definitions } = labelsOf(new ParsedNote(fullSyntaxTree(state), doc));
-  const used = references.filter(({ node }) => node.from < copied.to && copied.from < node.to);
-  return definitionsNeededBy(used, definitionsByKey(definitions))
-    .filter((definition) => !contains(copied, definition))
+  return definitionsOutside(new ParsedNote(fullSyntaxTree(state), doc), copied)
     .map(({ node }) => withoutCriticMarks(unindented(state, node)).trimEnd())
     .join('\n\n');
+}
+
+/** Returns the definitions that a range needs but does not contain. */
+export function definitionsOutside(note: ParsedNote, range: SourceRange): LabelDefinition[] {
+  const { references, definitions } = labelsOf(note);
+  const used = references.filter(({ node }) => node.from < range.to && range.from < node.to);
+  return definitionsNeededBy(used, definitionsByKey(definitions)).filter((definition) => !contains(range, definition));
 }
 
 /** Takes a block out of the quote or list around it. */

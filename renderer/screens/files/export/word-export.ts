@@ -18,6 +18,7 @@ import { descriptionOf } from '../../../editor/diagrams/diagram-strings.ts';
 import { painter } from '../../../editor/diagrams/window-painter.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
+import { rasterise } from '../../../ui/raster.ts';
 import type { WordWorkerResponse } from './word-worker.ts';
 import WordWorker from './word-worker.ts?worker';
 
@@ -71,24 +72,15 @@ async function pixelsOf(
   wantedScale: number,
   look?: { readonly width: number; readonly height: number; readonly background: string },
 ): Promise<WordPicture | null> {
-  try {
-    const image = Object.assign(new Image(), { src: address });
-    await image.decode();
-    const { width, height, background = 'white' } = look ?? { width: image.naturalWidth, height: image.naturalHeight };
-    const scale = Math.min(wantedScale, maxSidePixels / Math.max(width, height));
-    const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
-    const context = canvas.getContext('2d');
-    if (context === null) return null;
-    for (const colour of ['white', background]) {
-      context.fillStyle = colour;
-      context.fillRect(0, 0, canvas.width, canvas.height);
-    }
-    context.drawImage(image, 0, 0, canvas.width, canvas.height);
-    const blob = await canvas.convertToBlob({ type: type === 'png' ? 'image/png' : 'image/jpeg', quality: 0.9 });
-    return { type, bytes: new Uint8Array(await blob.arrayBuffer()), width, height };
-  } catch {
-    return null;
-  }
+  const raster = await rasterise(address, {
+    type: type === 'png' ? 'image/png' : 'image/jpeg',
+    scaleOf: ({ width, height }) => Math.min(wantedScale, maxSidePixels / Math.max(width, height)),
+    background: 'white',
+    ...look,
+  });
+  if (raster === null) return null;
+  const { blob, width, height } = raster;
+  return { type, bytes: new Uint8Array(await blob.arrayBuffer()), width, height };
 }
 
 async function inWorker(source: WordSource, signal: AbortSignal): Promise<WordFile | null> {

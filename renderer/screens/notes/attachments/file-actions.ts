@@ -4,7 +4,12 @@ import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 
 /** Saves a file, or reveals a copy in the file manager. Reports the result in a toast. */
-export async function actOnFile(app: AppState, action: FileAction, name: string, label: string): Promise<void> {
+export async function actOnFile(
+  app: AppState,
+  action: Exclude<FileAction, 'copy'>,
+  name: string,
+  label: string,
+): Promise<void> {
   const t = i18n.messages;
   try {
     if (app.attachments.stateOf(name)?.here !== true) return app.toast.show(t.chips.notHere);

@@ -4,14 +4,12 @@
   import { EditorView } from '@codemirror/view';
   import { inlineCommentsAsMarkdown } from '../../../../src/markdown/readable-comments.ts';
   import type { Difference } from '../../../../src/text/word-diff.ts';
-  import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
   import { carriedReferences } from '../../../editor/paste/references/carried-references.ts';
-  import { clipboardEvents } from '../../../editor/paste/references/clipboard-events.ts';
-  import { diagramHost } from '../../shared/enlarge.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { highlightDifferences } from '../../shared/differences/differences.ts';
+  import { noteCopying } from '../attachments/note-copying.ts';
   import { noteImages } from '../attachments/note-images.ts';
   import { referenceHost } from '../attachments/reference-host.ts';
   import type { VersionView } from './history-state.svelte.ts';
@@ -49,8 +47,7 @@
         formattedText((address) => void app.shell.openLink(address)),
         noteImages(app),
         carriedReferences(referenceHost(app, note)),
-        clipboardEvents,
-        diagrams(diagramHost),
+        noteCopying(app),
         marks,
         EditorState.readOnly.of(true),
         EditorView.contentAttributes.of({

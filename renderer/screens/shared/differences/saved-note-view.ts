@@ -3,7 +3,9 @@ import { EditorView } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
 import type { Attachment } from 'svelte/attachments';
 import { inlineCommentsAsMarkdown } from '../../../../src/markdown/readable-comments.ts';
+import { copying } from '../../../editor/copy/copying.ts';
 import { formattedText } from '../../../editor/editor.ts';
+import { carriedReferences } from '../../../editor/paste/references/carried-references.ts';
 import { attachmentHost, type AttachmentHost } from '../../../editor/preview/attachments.ts';
 import { diagrams } from '../../../editor/preview/diagrams.ts';
 import { fileChips } from '../../../editor/preview/file-chips.ts';
@@ -52,7 +54,8 @@ export function savedNoteView({
     const differences = highlightDifferences(inlineCommentsAsMarkdown(present), doc);
     const extensions = [
       formattedText(openLink),
-      [attachmentHost.of(iconsOnly), pictureStyle, fileChips, diagrams(diagramHost)],
+      [attachmentHost.of(iconsOnly), pictureStyle, fileChips, diagrams(diagramHost())],
+      [carriedReferences({ origin: () => ({ group: '', note: '', title: '' }) }), copying({ addressOf: () => null })],
       differences.marks,
       EditorState.readOnly.of(true),
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
