@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { maxEmbeddedBytes } from '../../renderer/editor/copy/clipboard-html.ts';
 import { diagramLimits } from '../../renderer/editor/diagrams/drawing.ts';
 import { maxSuggestionsPerStep } from '../../renderer/editor/suggesting/suggesting.ts';
 import { maxHtmlLength } from '../../renderer/screens/files/export/note-page.ts';
@@ -74,6 +75,7 @@ const inSource = {
   'Size of the text in an imported ZIP file': archiveLimits.textBytes,
   'Size of an imported Markdown file with embedded images': maxFileBytes,
   'Size of an imported Word file': maxWordFileBytes,
+  'Size of the images in a passage copied to another app': maxEmbeddedBytes,
   'Size of the images in a Word export': wordLimits.pictureBytes,
   'Length of a PDF export or printout, as HTML': maxHtmlLength.pdf,
   'Days for which automatic backups are kept': keptDays,

@@ -24,6 +24,9 @@ export interface EmbeddedImage {
   readonly height: number;
 }
 
+/** For all images of one passage. Mail servers commonly refuse much more. */
+export const maxEmbeddedBytes = 10 * 2 ** 20;
+
 /** The width of a note's text, in pixels. Mail programs show a photo at its full size unless told otherwise. */
 const maxShownWidth = 640;
 
@@ -107,12 +110,28 @@ function withoutStyleSheet(html: string): string {
       .replace(/<ol(?=(?: dir="\w+")?><li(?: dir="\w+")? value="(\d+)")/g, '<ol start="$1"')
       .replace(/(?<=<li(?: dir="\w+")?) class="task"/g, ' style="list-style:none"')
       .replace(/<span class="box">(✓?)<\/span>/g, (_box, tick) => (tick === '' ? '☐ ' : '☑ '))
-      .replaceAll('<details', '<details open')
+      .replace(/<(\/?)(mark|del|details|summary)\b[^>]*>/g, olderTag)
+      .replace(/<p class="callout-title[^"]*"/g, '<p style="font-weight:bold"')
+      .replace(/(?<=<pre>)<small>[^<]*<\/small>/g, '')
+      .replace(/(?<=<div[^<>]* class="footnote">)(<sup>\d*<\/sup> )(<p[^>]*>)/g, '$2$1')
       .replace(/<pre>.*?<\/pre>|<[^>]*>|(?<=<br>\n) +| {2,}/gs, keptSpaces)
       .replace(/<(t[dh])\b([^>]*)>(.*?)<\/\1>/gs, spreadsheetCell)
       // Unwrap a single paragraph, so that it is pasted inline.
       .replace(/^<p(?: dir="rtl")?>((?:(?!<\/p>).)*)<\/p>\s*$/s, '$1')
   );
+}
+
+/** LibreOffice drops the text of an element that it does not know. */
+const olderTags: Readonly<Record<string, readonly [name: string, attributes: string]>> = {
+  mark: ['span', ' style="background:#fff3a3"'],
+  del: ['s', ''],
+  details: ['div', ''],
+  summary: ['div', ' style="font-weight:bold"'],
+};
+
+function olderTag(_tag: string, slash: string, element: string): string {
+  const [name = element, attributes = ''] = olderTags[element] ?? [];
+  return slash === '' ? `<${name}${attributes}>` : `</${name}>`;
 }
 
 /** HTML would collapse an indent or a run of spaces. */

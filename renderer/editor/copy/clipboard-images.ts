@@ -2,15 +2,15 @@
 import { rasterise, type Raster } from '../../ui/raster.ts';
 import { painter } from '../diagrams/window-painter.ts';
 import { setLastPassage, type CopiedPassage } from '../paste/references/copied-passage.ts';
-import { imageTag, type CopiedPicture, type EmbeddedImage } from './clipboard-html.ts';
+import { imageTag, maxEmbeddedBytes, type CopiedPicture, type EmbeddedImage } from './clipboard-html.ts';
 
-/** For all images in the HTML of one passage. Mail servers commonly refuse much more. */
-export const maxEmbeddedMegabytes = 10;
 /** In pixels. The height is free, so that a long screenshot stays readable. */
 const maxEmbeddedWidth = 1_600;
 /** Keeps a diagram's text sharp on a dense screen. */
 const diagramScale = 2;
 const maxDiagramSide = 8_000;
+/** The clipboard takes only PNG, in which a larger photo needs over 50 MB. */
+const maxCopiedPixels = 25_000_000;
 
 interface ImageAddresses {
   ofAttachment(name: string): string | null;
@@ -29,7 +29,7 @@ export async function embedPictures(
       ? diagramRaster(source, (encodedSvg) => addresses.ofDiagram(encodedSvg))
       : reducedRaster(addresses.ofAttachment(source), source.endsWith('.jpg')));
     bytes += raster?.blob.size ?? 0;
-    if (bytes > maxEmbeddedMegabytes * 1_000_000) return { images, isOverLimit: true };
+    if (bytes > maxEmbeddedBytes) return { images, isOverLimit: true };
     images.push(raster && (await embedded(raster)));
   }
   return { images, isOverLimit: false };
@@ -45,7 +45,7 @@ export async function diagramRaster(source: string, addressOf: (encodedSvg: stri
 }
 
 /**
- * Copies an attached image at its full size. Pasted into a note, it becomes `passage` instead of a second attachment.
+ * Copies an attached image. Pasted into a note, it becomes `passage` instead of a second attachment.
  * Returns false if that fails, as it does on the visitor page, which has no `navigator.clipboard`.
  */
 export function copyAttachedImage(
@@ -60,7 +60,7 @@ export function copyAttachedImage(
       return new Blob([imageTag(image, ` id="${imageId}"`)], { type: 'text/html' });
     };
     const png = async (): Promise<Blob> => {
-      const { blob } = loaded(await rasterise(address, { type: 'image/png', scaleOf: () => 1 }));
+      const { blob } = loaded(await rasterise(address, { type: 'image/png', scaleOf: ({ width, height }) => Math.min(1, Math.sqrt(maxCopiedPixels / (width * height))) }));
       if (!(await isWanted())) throw new Error('Something else has been copied.');
       setLastPassage({ ...passage, imageId });
       return blob;

@@ -5,7 +5,8 @@ import { setLastPassage } from '../paste/references/copied-passage.ts';
 import { diagramHost } from '../preview/diagrams.ts';
 import { selectedPicture } from '../preview/picture-size.ts';
 import { clipboardContentOf, type ClipboardContent, type ClipboardEntries } from './clipboard-content.ts';
-import { copyAttachedImage, embedPictures, maxEmbeddedMegabytes } from './clipboard-images.ts';
+import { maxEmbeddedBytes } from './clipboard-html.ts';
+import { copyAttachedImage, embedPictures } from './clipboard-images.ts';
 import type { CopyHost } from './copying.ts';
 
 export interface Copy {
@@ -56,7 +57,7 @@ async function writeAgain(copy: Copy, content: ClipboardContent, written: string
   });
   if (!(await isLatest())) return;
   copyEntries(content.entries(images));
-  if (isOverLimit) host.notify?.(i18n.messages.images.tooManyToCopy(maxEmbeddedMegabytes));
+  if (isOverLimit) host.notify?.(i18n.messages.images.tooManyToCopy(maxEmbeddedBytes / 2 ** 20));
 }
 
 function copyEntries(entries: ClipboardEntries): void {

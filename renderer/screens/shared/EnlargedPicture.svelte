@@ -34,6 +34,8 @@
   let roomWidth = $state(0);
   let roomHeight = $state(0);
   let isZoomed = $state(false);
+  /** A toast would appear behind the dialog. */
+  let result = $state('');
   const fit = $derived(Math.min(maxScale, roomWidth / width, roomHeight / height));
   const canZoom = $derived(fit < 1);
 
@@ -43,6 +45,11 @@
     await tick();
     stage.scrollTo(x * width - roomWidth / 2, y * height - roomHeight / 2);
     stage.focus();
+  }
+
+  async function act(action: keyof PictureActions): Promise<void> {
+    result = '';
+    result = (await actions?.[action]()) ?? '';
   }
 
   function click(event: MouseEvent): void {
@@ -55,13 +62,14 @@
 
   /** Closes on cut or copy, so that the shortcut applies to the image selected in the note. A diagram is not selected. */
   function keydown(event: KeyboardEvent): void {
-    if (isDiagram && isShortcut(event, 'Mod-c')) void actions?.copy();
+    if (isDiagram && isShortcut(event, 'Mod-c')) void act('copy');
     else if (isShortcut(event, 'Mod-x') || isShortcut(event, 'Mod-c')) closeDialog(event);
   }
 </script>
 
 <Dialog {title} class="enlarged-picture" data-testid="enlarged-picture" onclick={click} onkeydown={keydown} {onclose}>
   <div class="buttons">
+    <span class="result" role="status" data-testid="picture-result">{result}</span>
     {#if canZoom}
       <button type="button" class="button" data-testid="zoom-picture" onclick={() => void toggleZoom()}>
         {isZoomed ? t.formatting.picture.fit : t.formatting.picture.actualSize}
@@ -75,7 +83,7 @@
           class="button square"
           aria-label={name}
           title={name}
-          onclick={() => void actions[action]()}
+          onclick={() => void act(action)}
         >
           <Icon name={action === 'copy' ? 'copy' : 'export'} />
         </button>
@@ -128,7 +136,14 @@
   }
   .buttons {
     display: flex;
+    align-items: center;
     gap: 8px;
+  }
+  .result {
+    max-width: 30vw;
+    color: var(--ink-2);
+    font-size: 12px;
+    overflow-wrap: anywhere;
   }
   .stage {
     display: flex;

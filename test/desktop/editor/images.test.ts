@@ -213,6 +213,14 @@ it(
     );
     expect((await Promise.all(stored)).map((bytes) => bytes.includes(latitude))).toEqual([true, false, false]);
 
+    await ana.chooseInDialogs(desktop.file('saved.jpg'));
+    await ana.get('picture').first().click();
+    await ana.get('enlarged-picture').getByRole('button', { name: 'Save image…' }).click();
+    await ana.get('picture-result').getByText('saved.jpg').waitFor();
+    await press('Escape');
+    const saved = await readFile(desktop.file('saved.jpg'));
+    expect([saved.length, saved.includes(latitude)]).toEqual([jpeg.length, false]);
+
     const page = (await exported('html')).toString();
     const embedded = Buffer.from(/<img src="data:image\/jpeg;base64,([^"]+)/.exec(page)![1]!, 'base64');
     expect([embedded.length, embedded.includes(latitude)]).toEqual([jpeg.length, false]);

@@ -108,6 +108,7 @@ export class BrowserShell {
       setProjector: () => undefined,
       memberState: () => ({ type: 'running' }),
       lastAnswers: () => null,
+      mayCopyAgain: () => true,
       closing: (answer) => void this.#closingAnswers.emit(answer),
       openLink: (address) => void (this.openedLink = address),
       takeInviteLink: () => null,

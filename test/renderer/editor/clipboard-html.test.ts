@@ -47,8 +47,8 @@ describe('a passage as HTML', () => {
     ['a ‸1. b‸', '1. b'],
     ['a ‸*b‸ c', '*b'],
     ['‸[a][x]‸\n\n[x]: https://a.org', '<a href="https://a.org" rel="noreferrer">a</a>'],
-    ['a[^x] ‸b[^y]‸\n\n[^x]: X\n[^y]: Y', 'b<sup>2</sup><div class="footnote"><sup>2</sup> <p>Y</p></div>'],
-    ['‸a\n```\n*b*‸\nc\n```', '<p>a</p><pre><code>*b*</code></pre>'],
+    ['a[^x] ‸b[^y]‸\n\n[^x]: X\n[^y]: Y', 'b<sup>2</sup><div class="footnote"><p><sup>2</sup> Y</p></div>'],
+    ['‸a\n```sh\n*b*‸\nc\n```', '<p>a</p><pre><code>*b*</code></pre>'],
     ['a %%b ‸secret%% c‸', 'c'],
     ['a %%secret%% b{>>private<<}', 'a b'],
     ['a   b\n  c', 'a&nbsp;&nbsp; b<br>&nbsp; c'],
@@ -68,8 +68,10 @@ describe('a passage as HTML', () => {
     expect(clipboardHtml(text)).toBeUndefined();
   });
 
-  it('expands a collapsed section', () => {
-    expect(clipboardHtml('<details><summary><b>Costs</b></summary>Tent</details>')).toContain('<details open>');
+  it('uses only elements that word processors know, and so expands a collapsed section', () => {
+    const html = clipboardHtml('<details><summary>Costs</summary>==Tent== ~~Boat~~</details>');
+    expect(html).toMatch(/Costs.*Tent.*<s>Boat/s);
+    expect(html).not.toMatch(/details|summary|mark/);
   });
 
   it('has a place for each image and diagram, and names those that are left out', () => {

@@ -62,9 +62,9 @@ export function readPassage(data: ClipboardData): CopiedPassage | null {
   const passage = parsePassage(data.getData(mediaType));
   if (passage !== null || lastCopy === null) return passage;
   const text = data.getData('text/plain').replaceAll('\r\n', '\n');
+  const html = data.getData('text/html');
   const { imageId } = lastCopy;
-  const isLast =
-    text === '' ? imageId !== undefined && data.getData('text/html').includes(imageId) : text === lastCopy.text;
+  const isLast = text === '' ? imageId !== undefined && html.includes(imageId) : html === '' && text === lastCopy.text;
   return isLast ? lastCopy : null;
 }
 

@@ -9,7 +9,7 @@ import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import Icon from '../../../ui/Icon.svelte';
 import { diagramHost, enlarge } from '../../shared/enlarge.ts';
-import { actOnFile } from './file-actions.ts';
+import { actOnFile, report } from './file-actions.ts';
 import FileDetails from './FileDetails.svelte';
 import { diagramActions, imageActions } from './picture-actions.ts';
 import { pictureMenu } from './picture-menu.ts';
@@ -22,7 +22,7 @@ export function noteImages(app: AppState): Extension {
   const host = attachments({
     add: (content, fileName) => app.attachments.add(content, fileName),
     act: (action, name, label) =>
-      void (action === 'copy' ? imageActions(app, name, label).copy() : actOnFile(app, action, name, label)),
+      void (action === 'copy' ? report(app, imageActions(app, name, label).copy()) : actOnFile(app, action, name, label)),
     draw(part, target) {
       const component = mountPart(app, part, target);
       return () => void unmount(component);

@@ -8,6 +8,7 @@ import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { isContextMenuClick } from '../../../ui/input/shortcuts.ts';
 import type { PictureActions } from '../../shared/picture-actions.ts';
+import { report } from './file-actions.ts';
 import { diagramActions, imageActions } from './picture-actions.ts';
 
 /** Listens ahead of the editor, because a picture in a table has this menu instead of the table's. */
@@ -22,7 +23,7 @@ async function showMenu(app: AppState, view: EditorView, event: MouseEvent): Pro
   event.preventDefault();
   const { copy, save } = i18n.messages.formatting.picture;
   const chosen = await app.shell.showEditMenu([copy, save]);
-  if (chosen !== null) await (chosen === 0 ? actions.copy() : actions.save());
+  if (chosen !== null) await report(app, chosen === 0 ? actions.copy() : actions.save());
 }
 
 /** A click on an image has already selected it. The menu key opens the menu for the selection. */
