@@ -60,7 +60,12 @@ export function copyAttachedImage(
       return new Blob([imageTag(image, ` id="${imageId}"`)], { type: 'text/html' });
     };
     const png = async (): Promise<Blob> => {
-      const { blob } = loaded(await rasterise(address, { type: 'image/png', scaleOf: ({ width, height }) => Math.min(1, Math.sqrt(maxCopiedPixels / (width * height))) }));
+      const { blob } = loaded(
+        await rasterise(address, {
+          type: 'image/png',
+          scaleOf: ({ width, height }) => Math.min(1, Math.sqrt(maxCopiedPixels / (width * height))),
+        }),
+      );
       if (!(await isWanted())) throw new Error('Something else has been copied.');
       setLastPassage({ ...passage, imageId });
       return blob;

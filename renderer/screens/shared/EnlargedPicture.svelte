@@ -78,13 +78,7 @@
     {#if actions !== undefined}
       {#each ['copy', 'save'] as const as action (action)}
         {const name = $derived(t.formatting.picture[action])}
-        <button
-          type="button"
-          class="button square"
-          aria-label={name}
-          title={name}
-          onclick={() => void act(action)}
-        >
+        <button type="button" class="button square" aria-label={name} title={name} onclick={() => void act(action)}>
           <Icon name={action === 'copy' ? 'copy' : 'export'} />
         </button>
       {/each}

@@ -103,55 +103,59 @@ describe('a writer navigating the app', () => {
     await app.untilText(minutes);
   });
 
-  it('copies images and diagrams for other programs, and the exact Markdown for Raftpad', { tags: 'electron' }, async () => {
-    const { content, markdown } = png(80, 60);
-    await writeFile(desktop.file('map.png'), content);
-    await member.call('images.add', { path: desktop.file('map.png') });
-    const route = `${markdown}\n\n\`\`\`mermaid\nflowchart LR\n  Bus --> Lake\n\`\`\`\n\nThe **route** %%is long%%`;
-    await write('Route', route);
-    await app.openNote('Route');
-    await app.get('picture').locator('img').waitFor();
-    await app.page.evaluate(`addEventListener('paste', (event) => {
+  it(
+    'copies images and diagrams for other programs, and the exact Markdown for Raftpad',
+    { tags: 'electron' },
+    async () => {
+      const { content, markdown } = png(80, 60);
+      await writeFile(desktop.file('map.png'), content);
+      await member.call('images.add', { path: desktop.file('map.png') });
+      const route = `${markdown}\n\n\`\`\`mermaid\nflowchart LR\n  Bus --> Lake\n\`\`\`\n\nThe **route** %%is long%%`;
+      await write('Route', route);
+      await app.openNote('Route');
+      await app.get('picture').locator('img').waitFor();
+      await app.page.evaluate(`addEventListener('paste', (event) => {
       if (event.target.closest('.cm-content') !== null) return;
       event.preventDefault();
       const { files, types } = event.clipboardData;
       window.pasted = { files: files.length, ...Object.fromEntries(types.map((type) => [type, event.clipboardData.getData(type)])) };
     }, true)`);
-    /** Pastes outside the editor, and returns what arrives there. */
-    const pasted = async (): Promise<unknown> => {
-      await app.get('note-title').press('ControlOrMeta+v');
-      return await app.page.evaluate('window.pasted');
-    };
+      /** Pastes outside the editor, and returns what arrives there. */
+      const pasted = async (): Promise<unknown> => {
+        await app.get('note-title').press('ControlOrMeta+v');
+        return await app.page.evaluate('window.pasted');
+      };
 
-    await app.page.locator('.cm-diagram img').click();
-    await app.get('enlarged-picture').getByRole('button', { name: 'Copy image' }).click();
-    await app.get('picture-result').getByText('Copied').waitFor();
-    await app.chooseInDialogs(desktop.file('diagram.png'));
-    await app.get('enlarged-picture').getByRole('button', { name: 'Save image…' }).click();
-    await app.get('picture-result').getByText('diagram.png').waitFor();
-    await expectAccessible(app, 'enlarged diagram');
-    expect((await readFile(desktop.file('diagram.png'))).toString('latin1', 1, 4)).toBe('PNG');
-    await press('Escape');
-    await expect.poll(pasted).toEqual({ files: 1, Files: '' });
+      await app.page.locator('.cm-diagram img').click();
+      await app.get('enlarged-picture').getByRole('button', { name: 'Copy image' }).click();
+      await app.get('picture-result').getByText('Copied').waitFor();
+      await app.chooseInDialogs(desktop.file('diagram.png'));
+      await app.get('enlarged-picture').getByRole('button', { name: 'Save image…' }).click();
+      await app.get('picture-result').getByText('diagram.png').waitFor();
+      await expectAccessible(app, 'enlarged diagram');
+      expect((await readFile(desktop.file('diagram.png'))).toString('latin1', 1, 4)).toBe('PNG');
+      await press('Escape');
+      await expect.poll(pasted).toEqual({ files: 1, Files: '' });
 
-    await app.get('editor').press('ControlOrMeta+a');
-    await press('ControlOrMeta+c');
-    await expect.poll(pasted).toMatchObject({
-      'text/plain': expect.stringMatching(/Bus --> Lake\s+The route$/),
-      'text/html': expect.stringMatching(/(?:<img src="data:image\/png.*){2}<strong>route<\/strong><\/p>/s),
-    });
-    await app.get('editor').press('ControlOrMeta+End');
-    await press('Enter', 'Enter', 'ControlOrMeta+v');
-    await app.untilText(`${route}\n\n${route}`);
+      await app.get('editor').press('ControlOrMeta+a');
+      await press('ControlOrMeta+c');
+      await expect.poll(pasted).toMatchObject({
+        'text/plain': expect.stringMatching(/Bus --> Lake\s+The route$/),
+        'text/html': expect.stringMatching(/(?:<img src="data:image\/png.*){2}<strong>route<\/strong><\/p>/s),
+      });
+      await app.get('editor').press('ControlOrMeta+End');
+      await press('Enter', 'Enter', 'ControlOrMeta+v');
+      await app.untilText(`${route}\n\n${route}`);
 
-    await press('ControlOrMeta+Home');
-    await app.get('picture').first().click();
-    await app.get('enlarged-picture').press('ControlOrMeta+c');
-    await expect.poll(pasted).toMatchObject({ files: 1 });
-    await app.get('editor').press('ControlOrMeta+a');
-    await press('ControlOrMeta+v');
-    await app.untilText(markdown);
-  });
+      await press('ControlOrMeta+Home');
+      await app.get('picture').first().click();
+      await app.get('enlarged-picture').press('ControlOrMeta+c');
+      await expect.poll(pasted).toMatchObject({ files: 1 });
+      await app.get('editor').press('ControlOrMeta+a');
+      await press('ControlOrMeta+v');
+      await app.untilText(markdown);
+    },
+  );
 
   it('has room below the cursor while writing', async () => {
     await app.createNote('Room');

@@ -13,7 +13,12 @@ export async function report({ toast }: AppState, result: Promise<string | null>
 }
 
 /** Like `actOnFile`, but returns the message, or null if there is nothing to say. */
-export async function resultOfFileAction(app: AppState, action: 'save' | 'show', name: string, label: string): Promise<string | null> {
+export async function resultOfFileAction(
+  app: AppState,
+  action: 'save' | 'show',
+  name: string,
+  label: string,
+): Promise<string | null> {
   const t = i18n.messages;
   try {
     if (app.attachments.stateOf(name)?.here !== true) return t.chips.notHere;

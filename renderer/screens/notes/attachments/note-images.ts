@@ -22,7 +22,9 @@ export function noteImages(app: AppState): Extension {
   const host = attachments({
     add: (content, fileName) => app.attachments.add(content, fileName),
     act: (action, name, label) =>
-      void (action === 'copy' ? report(app, imageActions(app, name, label).copy()) : actOnFile(app, action, name, label)),
+      void (action === 'copy'
+        ? report(app, imageActions(app, name, label).copy())
+        : actOnFile(app, action, name, label)),
     draw(part, target) {
       const component = mountPart(app, part, target);
       return () => void unmount(component);

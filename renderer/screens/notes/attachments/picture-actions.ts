@@ -40,4 +40,5 @@ export function diagramActions(app: AppState, source: string): PictureActions {
   };
 }
 
-const resultOfCopy = (isCopied: boolean): string => isCopied ? i18n.messages.app.copied : i18n.messages.images.notCopied;
+const resultOfCopy = (isCopied: boolean): string =>
+  isCopied ? i18n.messages.app.copied : i18n.messages.images.notCopied;
