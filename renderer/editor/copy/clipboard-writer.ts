@@ -7,7 +7,14 @@ import { selectedPicture } from '../preview/picture-size.ts';
 import { clipboardContentOf, type ClipboardContent, type ClipboardEntries } from './clipboard-content.ts';
 import { maxEmbeddedBytes } from './clipboard-html.ts';
 import { copyAttachedImage, embedPictures } from './clipboard-images.ts';
-import type { CopyHost } from './copying.ts';
+
+export interface CopyHost {
+  /** Returns the URL of an attached image, or null if it hasn't arrived yet. */
+  addressOf(name: string): string | null;
+  /** Resolves to false if the clipboard no longer has this text. Otherwise, it lets the page copy without a keystroke. */
+  mayCopyAgain?(text: string): Promise<boolean>;
+  notify?(message: string): void;
+}
 
 export interface Copy {
   /** The state before a cut. */

@@ -7,14 +7,6 @@ import { ViewPlugin, type EditorView } from '@codemirror/view';
 import { balancedClipboardMarks } from '../marks/clipboard.ts';
 import type * as Writer from './clipboard-writer.ts';
 
-export interface CopyHost {
-  /** Returns the URL of an attached image, or null if it hasn't arrived yet. */
-  addressOf(name: string): string | null;
-  /** Resolves to false if the clipboard no longer has this text. Otherwise, it lets the page copy without a keystroke. */
-  mayCopyAgain?(text: string): Promise<boolean>;
-  notify?(message: string): void;
-}
-
 let writer: typeof Writer | undefined;
 
 /** The clipboard must be written during its event, so this is called in advance. The visitor page has no room for the writer. */
@@ -26,11 +18,11 @@ export async function loadClipboardWriter(): Promise<typeof Writer> {
 const whenLoaded = (use?: (loaded: typeof Writer) => unknown): void => void loadClipboardWriter().then(use, () => null);
 
 /** Needs `carriedReferences`, which records the Markdown. */
-export function copying(host: CopyHost): Extension {
+export function copying(host: Writer.CopyHost): Extension {
   return [balancedClipboardMarks, ViewPlugin.define((view) => listen(view, host))];
 }
 
-function listen(view: EditorView, host: CopyHost): { update(): void; destroy(): void } {
+function listen(view: EditorView, host: Writer.CopyHost): { update(): void; destroy(): void } {
   const listening = new AbortController();
   const { signal } = listening;
   let before: EditorState = view.state;

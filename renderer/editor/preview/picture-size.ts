@@ -10,7 +10,7 @@ import { nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { attachmentHost, attachmentOf, type AttachmentRange, type FileAction } from './attachments.ts';
+import { attachmentHost, attachmentOf, type AttachmentRange } from './attachments.ts';
 
 /** In pixels. */
 const leastWidth = 48;
@@ -54,7 +54,7 @@ export function selectedPicture(state: EditorState): AttachmentRange | null {
 export const isPictureSelected = (state: EditorState): boolean => selectedPicture(state) !== null;
 
 export const actOnPicture =
-  (action: FileAction): Command =>
+  (action: 'copy' | 'save'): Command =>
   ({ state }) => {
     const picture = currentPicture(state);
     if (picture !== null) state.facet(attachmentHost)?.act(action, picture.name, picture.label);

@@ -1,9 +1,10 @@
 import { MemberError } from '../../../client/rpc.ts';
+import type { FileAction } from '../../../editor/preview/attachments.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 
 /** Saves a file, or reveals a copy in the file manager. Reports the result in a toast. */
-export function actOnFile(app: AppState, action: 'save' | 'show', name: string, label: string): Promise<void> {
+export function actOnFile(app: AppState, action: FileAction, name: string, label: string): Promise<void> {
   return report(app, resultOfFileAction(app, action, name, label));
 }
 
@@ -15,7 +16,7 @@ export async function report({ toast }: AppState, result: Promise<string | null>
 /** Like `actOnFile`, but returns the message, or null if there is nothing to say. */
 export async function resultOfFileAction(
   app: AppState,
-  action: 'save' | 'show',
+  action: FileAction,
   name: string,
   label: string,
 ): Promise<string | null> {
