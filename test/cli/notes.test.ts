@@ -89,7 +89,27 @@ describe("the CLI's note commands", () => {
       failure(64, 'GBK'),
     );
     expect(await shell.output('cat', 'Prices')).toBe('3 €\n中文\nß\n');
-    expect(await shell.run('import', file)).toMatchObject({ status: 0, stderr: expect.stringContaining('--encoding') });
+  });
+
+  it('import leaves out a file of unknown encoding until --encoding names it', async () => {
+    const text = 'Lunch £20, taxi £8\n';
+    const files = { 'Receipts.txt': Buffer.from(text, 'latin1'), 'Claim.md': '[costs](Receipts.txt)\n' };
+    const folder = await writeFolder(await laptops.folder(), files);
+    const refusal = { status: 64, stderr: expect.stringMatching(/Receipts\.txt.*not valid UTF-8[^]*--encoding/) };
+    expect(await shell.run('import', path.join(folder, 'Receipts.txt'))).toMatchObject(refusal);
+    expect(await shell.run('import', folder)).toMatchObject(refusal);
+    expect(await shell.run('cat', 'Receipts')).toMatchObject({ stdout: '' });
+    expect(await shell.output('import', folder, '--encoding', 'windows-1252')).toContain('Imported 1 note.');
+    expect(await shell.output('cat', 'Receipts')).toBe(text);
+    expect(await shell.output('cat', 'Claim')).toBe('[[Receipts|costs]]\n');
+  });
+
+  it('a lone CSV file and an overlong title get a plain message', async () => {
+    const folder = await writeFolder(await laptops.folder(), { 'Costs.csv': 'a,b\n' });
+    expect(await shell.run('import', path.join(folder, 'Costs.csv'))).toMatchObject(
+      failure(64, 'paste them into a note'),
+    );
+    expect(await shell.run('new', 'x'.repeat(201), 'Text')).toMatchObject(failure(64, 'one line of at most 200'));
   });
 
   it('a command either works or gives advice when PowerShell has stripped -- or quotes', async () => {

@@ -10,7 +10,7 @@ describe('importing', () => {
   ])('has %s', (_claim, isMac, commands, properties) => {
     const items = importableItems(isMac, messagesFor('en'));
     expect(items.properties).toEqual(properties);
-    expect(items.filters![0]!.extensions).toEqual(expect.arrayContaining(['md', 'zip', 'docx']));
+    expect(items.filters![0]!.extensions).toEqual(expect.arrayContaining(['md', 'zip', 'docx', 'bearbk']));
     const offered = appCommandIds.filter((id) => id.startsWith('import') && isOffered(id, isMac));
     expect(offered).toEqual([...commands, 'import-review']);
   });

@@ -45,6 +45,23 @@ describe('A member', () => {
     await expect.poll(async () => (await list())[0]?.title).toBe('Old');
   });
 
+  it('pins the notes that were pinned in Bear', async () => {
+    const path = await folderOf({
+      'Keys.textbundle/text.md': '# Keys',
+      'Keys.textbundle/info.json': '{"net.shinyfrog.bear":{"pinned":1}}',
+      'Lunch.textbundle/text.md': '# Lunch',
+      'Lunch.textbundle/info.json': '{"net.shinyfrog.bear":{"pinned":0,"pinnedDate":"2024-06-01T12:00:00Z"}}',
+    });
+    await ana.call('notes.import', { path, committed: true });
+    expect((await list()).filter(({ pinned }) => pinned).map(({ title }) => title)).toEqual(['Keys']);
+  });
+
+  it('recognises a note that starts with its title in its own export', async () => {
+    await writeNote(ana, 'Plan', '# Plan\n\nMonday');
+    const { folder } = await ana.call('notes.export', { path: await laptops.folder() });
+    expect(await ana.call('notes.import', { path: folder })).toMatchObject({ imported: [], skipped: 1 });
+  });
+
   it('previews a line of each ambiguous file, and reads only those files in the chosen encoding', async () => {
     const path = await folderOf({
       'Tea.md': Buffer.from('Menu\r\n\xd7\xe0\xe9\r\nend', 'latin1'),

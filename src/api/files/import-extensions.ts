@@ -2,7 +2,7 @@
 export const importExtensions = {
   markdown: ['md', 'markdown', 'txt'],
   word: ['docx', 'docm', 'doc'],
-  archive: ['zip', 'bear2bk', 'textpack'],
+  archive: ['zip', 'bear2bk', 'bearbk', 'textpack'],
 };
 
 export const isArchiveName = (name: string): boolean =>

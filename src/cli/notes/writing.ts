@@ -1,4 +1,5 @@
 /** The subcommands that write text. They succeed as soon as it is on the member's disk, even without a majority. */
+import { isValidTitle } from '../../notes/text/names.ts';
 import { limits } from '../../notes/types.ts';
 import { findMember, memberOptions, warnOfProblems } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
@@ -20,6 +21,11 @@ export const create = subcommand({
   examples: ['raftpad new "Fridge log" "Degrees in the lab"', 'raftpad new Minutes --file minutes.md'],
   options: { ...inputOptions, ...committedOption, ...memberOptions },
   async run({ operands: [title = '', ...words], options, terminal }) {
+    if (!isValidTitle(title))
+      throw new CommandFailure(
+        'usage',
+        `A title is one line of at most ${limits.titleLength} characters. Nothing was created. Put the text after the title.`,
+      );
     const { member, status } = await findMember(options);
     const text = await textOfNewNote(words, options);
     if (text.length > limits.noteLength)

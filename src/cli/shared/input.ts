@@ -120,7 +120,7 @@ function explained(encoding: string, decode: Decoder): Decoder {
       throw new CommandFailure(
         'usage',
         `The input is not valid ${encoding.toUpperCase()}: it has another encoding, or a damaged byte. Nothing more was written.\n` +
-          'Name its encoding, as in --encoding windows-1252. To keep a file despite damaged bytes, use “raftpad import”.',
+          'Name its encoding, as in --encoding windows-1252. To keep a file despite damaged bytes, use “raftpad import --encoding utf-8”.',
       );
     }
     if (text.includes('\0'))

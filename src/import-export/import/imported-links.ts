@@ -60,7 +60,7 @@ function wordsOf({ label, content }: FileReference): string {
 }
 
 /** Converts a label to a single line of plain text, which is all that a `[[link]]` can contain. */
-function toPlainLabel(label: string): string {
+export function toPlainLabel(label: string): string {
   const line = label.replace(/\n[\s>]*/g, ' ');
   if (!/[\\*_~=`<[&$]/.test(line)) return line;
   // The `a` stops the line from being parsed as a list or heading.

@@ -1,7 +1,9 @@
 import { Parser } from 'csv-parse';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { csvRows } from '../../../src/import-export/import/apps/csv-rows.ts';
-import { notionTable } from '../../../src/import-export/import/apps/notion.ts';
+import { notionTable } from '../../../src/import-export/import/apps/notion-table.ts';
+import { NotionNames } from '../../../src/import-export/import/apps/notion.ts';
+import { SourceFiles } from '../../../src/import-export/import/sources/source-files.ts';
 
 it.each([
   ['uneven rows', '123456\n'.repeat(400_000)],
@@ -39,7 +41,12 @@ it('parsing yields to other work, without splitting characters or quoted fields'
 
 it('a database too large for one table is split into several with the same header', async () => {
   const csv = `${'a,'.repeat(49)}a\n${`${'1,'.repeat(49)}1\n`.repeat(1_000)}`;
-  const page = await notionTable('Tasks.csv', csv, () => undefined);
+  const source = new SourceFiles(new Map(), []);
+  const page = await notionTable('Tasks.csv', csv, {
+    source,
+    notion: new NotionNames(source),
+    pagesByFolder: new Map(),
+  });
   const tables = typeof page === 'string' ? [] : page.text.trimEnd().split('\n\n');
   expect(tables.map((table) => `${table.slice(0, 5)} ${table.split('\n').length}`)).toEqual(['| a | 502', '| a | 502']);
 });

@@ -140,8 +140,8 @@ describe('An imported folder', () => {
       'Tasks_all.csv': 'Name',
     });
     expect(notes).toEqual({
-      'Wiki (draft)': `# Wiki (draft)\n\n[[［计划］ A/B]]\n\n![Untitled](${iconAddress})`,
-      '[计划] A/B': '# [计划] A/B\n\nOwner: Bo\nTags: #Travel #Team-event\n\nTags: not these',
+      'Wiki (draft)': `[[［计划］ A/B]]\n\n![Untitled](${iconAddress})`,
+      '[计划] A/B': 'Owner: Bo\nTags: #Travel #Team-event\n\nTags: not these',
     });
     expect(remarks).toEqual([`converted ${wiki}.md`, `converted ${page}`, 'other-file Tasks_all.csv']);
   });
@@ -158,11 +158,11 @@ describe('An imported folder', () => {
       [`Broken ${id}.csv`]: 'Name\n"Rope',
     });
     expect(notes).toEqual({
-      Home: '# Home\n\n[[Tasks]]',
+      Home: '[[Tasks]]',
       Tasks:
         '| Name | Cost | Notes |\n| --- | --- | --- |\n' +
         '| [[Boat (old)]] | 1,200 | a \\| \\*b\\*<br>https://example.com/a_b |\n| Tent | 5 | [[Home]] |\n',
-      'Boat (old)': '# Boat (old)',
+      'Boat (old)': '',
       Excel: '| Name | Cost |\n| --- | --- |\n| Rope | 1,5 |\n',
     });
     expect(remarks).toContain(`unreadable Broken ${id}.csv`);
@@ -180,10 +180,43 @@ describe('An imported folder', () => {
       'Old.textbundle/info.json': info({ trashed: 1 }),
     });
     expect(notes).toEqual({
-      'Packing: list': `# Packing: list\n![](${iconAddress}) #road-trip \`#a b#\``,
+      'Packing: list': `![](${iconAddress}) #road-trip \`#a b#\``,
       Trip: '[[Packing: list]] [[Packing: list#Tent]] [[Packing: list|it]]',
     });
     expect(remarks).toContain('hidden Old.textbundle/text.md');
+  });
+
+  it('from Bear brings the attachments of version 1, and reports a note with a password', async () => {
+    const { notes, remarks } = await convert({
+      'Trip.textbundle/text.txt': '# Trip\n[assets/a b.png] [file:AB-12/a.pdf] [assets/gone.png]',
+      'Trip.textbundle/assets/a b.png': icon,
+      'Trip.textbundle/assets/a.pdf': '%PDF',
+      'Diary.textbundle/text.md': '',
+      'Diary.textbundle/info.json': '{"net.shinyfrog.bear":{"encrypted":1}}',
+    });
+    expect(notes).toEqual({ Trip: `![](${iconAddress}) [a.pdf](${addressOf('%PDF', 'pdf')}) [assets/gone.png]` });
+    expect(remarks).toContain('encrypted Diary.textbundle/text.md');
+  });
+
+  it.each([
+    ['Plan.md', '# Plan\n\nMonday', { Plan: 'Monday' }],
+    ['plan.md', '\n# **Plan**\nMonday', { plan: 'Monday' }],
+    ['Plan.md', 'Plan\n====\n\nMonday', { Plan: 'Monday' }],
+    ['Plan.md', '---\na: b\n---\n\n# Plan\n\nMonday', { Plan: '---\na: b\n---\nMonday' }],
+    ['Plan.md', '# Plan\n\n---\na: b\n---', { Plan: '\n---\na: b\n---' }],
+    ['Who comes.md', '# Who comes?\nBo', { 'Who comes?': 'Bo' }],
+    ['Trip.textbundle/text.md', '# Trip #travel\nTent', { 'Trip #travel': '#travel\n\nTent' }],
+    ['Plan.md', '# Plan B\nMonday', { Plan: '# Plan B\nMonday' }],
+    ['Plan.md', '# Plan %%draft%%\nMonday', { Plan: '# Plan %%draft%%\nMonday' }],
+    ['Plan.md', 'Monday\n\n# Plan', { Plan: 'Monday\n\n# Plan' }],
+  ])('shows the title of %s once, and loses nothing else of %j', async (file, text, expected) => {
+    expect((await convert({ [file]: text })).notes).toEqual(expected);
+  });
+
+  it('attaches a linked text file that cannot be a note', async () => {
+    const log = 'x'.repeat(1_000_001);
+    const { notes } = await convert({ 'Run.md': '[the log](log.txt)', 'log.txt': log });
+    expect(notes).toEqual({ Run: `[the log](${addressOf(log, 'txt')})` });
   });
 
   it('from Logseq gets the titles of pages and journals, and links through aliases and blocks', async () => {

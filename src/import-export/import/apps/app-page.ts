@@ -11,6 +11,7 @@ export interface AppPage {
   /** The dates that the app recorded outside the front matter, as written. */
   readonly updated?: string | undefined;
   readonly created?: string | undefined;
+  readonly isPinned?: boolean | undefined;
 }
 
 /** Returns the text of the heading on the first line, or null if there is none. */
@@ -21,4 +22,9 @@ export function firstHeading(text: string): string | null {
 /** Drops punctuation and spaces, which apps replace in different ways when they name a file after a title. */
 export function lettersOf(text: string): string {
   return text.replace(/[^\p{L}\p{N}]/gu, '');
+}
+
+/** Returns the address of a file in the import, for a link that is safe anywhere in Markdown. */
+export function addressOf(file: string): string {
+  return `/${encodeURIComponent(file).replaceAll('(', '%28').replaceAll(')', '%29')}`;
 }

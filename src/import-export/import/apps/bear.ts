@@ -3,9 +3,10 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { frontMatterOf } from '../../../markdown/grammar/front-matter.ts';
 import { ParsedNote } from '../../../markdown/parsed-note.ts';
+import { imageExtension } from '../../shared/references.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import type { SourceFiles } from '../sources/source-files.ts';
-import { firstHeading, type AppPage } from './app-page.ts';
+import { addressOf, firstHeading, type AppPage } from './app-page.ts';
 
 const optionalText = z.string().optional().catch(undefined);
 const bearInfo = z.object({
@@ -13,6 +14,8 @@ const bearInfo = z.object({
   creationDate: optionalText,
   modificationDate: optionalText,
   trashed: z.coerce.boolean().optional(),
+  pinned: z.coerce.boolean().optional(),
+  encrypted: z.coerce.boolean().optional(),
 });
 const bundleInfo = z.object({ 'net.shinyfrog.bear': bearInfo });
 const maxInfoBytes = 100_000;
@@ -22,19 +25,25 @@ export function isBundleText(file: string, source: SourceFiles): boolean {
   return name.toLowerCase() === 'text' && (dir === '' ? source.files.has('info.json') : /\.textbundle$/i.test(dir));
 }
 
-/** Returns null for a note in Bear's bin. */
-export async function bearPage(file: string, text: string, source: SourceFiles): Promise<AppPage | null> {
-  const { uniqueIdentifier, creationDate, modificationDate, trashed } = await readInfo(file, source);
-  if (trashed === true) return null;
+/** If the note is in Bear's bin or has a password, returns the kind of remark to report. */
+export async function bearPage(
+  file: string,
+  text: string,
+  source: SourceFiles,
+): Promise<AppPage | 'hidden' | 'encrypted'> {
+  const { uniqueIdentifier, creationDate, modificationDate, trashed, pinned, encrypted } = await readInfo(file, source);
+  if (trashed === true) return 'hidden';
+  if (encrypted === true && text.trim() === '') return 'encrypted';
   const { dir: folder, name } = posix.parse(posix.parse(file).dir);
   return {
     title: firstHeading(text.slice(frontMatterOf(text)?.source.length ?? 0)) ?? (name || 'text'),
-    text: withHyphenatedTags(text),
+    text: withHyphenatedTags(withAssetLinks(file, text, source)),
     folder,
     linksByTitle: true,
     aliases: [name, uniqueIdentifier ?? ''].map((alias) => ({ name: alias })),
     updated: modificationDate,
     created: creationDate,
+    isPinned: pinned,
   };
 }
 
@@ -52,6 +61,17 @@ async function readInfo(file: string, source: SourceFiles): Promise<z.infer<type
   } catch {
     return {}; // other apps write bundles too
   }
+}
+
+/** Converts the attachments of Bear 1, which are a path in square brackets, to links. */
+function withAssetLinks(file: string, text: string, source: SourceFiles): string {
+  return text.replace(
+    /(?<![[\]])\[(?:assets|(?:image|file):[\w-]+)\/([^\]\n]{1,255})\](?![(:[])/g,
+    (written, name: string) => {
+      const asset = source.resolve(file, posix.join('/', posix.dirname(file), 'assets', name));
+      return asset === null ? written : `${imageExtension.test(asset) ? '!' : ''}[](${addressOf(asset)})`;
+    },
+  );
 }
 
 /** Converts Bear's multi-word tags, which end in a second `#`, to hyphenated ones. */

@@ -1,20 +1,60 @@
 /** Notion appends an ID to each name. A database is exported as a CSV file, plus a folder with one page per row. */
 import { posix } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
-import { splitIntoTables } from '../../../markdown/grammar/tables.ts';
 import { tagNameOf } from '../folder-tags.ts';
+import type { SourceFiles } from '../sources/source-files.ts';
 import { firstHeading, type AppPage } from './app-page.ts';
-import { csvRows } from './csv-rows.ts';
+import { notionBlocks } from './notion-blocks.ts';
 
-const notionId = / [0-9a-f]{32}(?:_all)?$/i;
+const longId = / [0-9a-f]{32}(?:_all)?$/i;
+const shortId = / [0-9a-f]{5}(?:_all)?$/;
 
-export function isNotionName(name: string): boolean {
-  return notionId.test(name);
+/** Recognises the files of a Notion export by their names. */
+export class NotionNames {
+  readonly #hasShortIds: boolean;
+
+  constructor(source: SourceFiles) {
+    this.#hasShortIds = hasShortIds([...source.files.keys()]);
+  }
+
+  /** A short ID that is also in the heading is part of the title, as in `Order 5f3a1`. */
+  isPage(name: string, text: string): boolean {
+    if (longId.test(name)) return true;
+    return this.withoutId(name) !== name && firstHeading(text)?.includes(name.slice(-5)) === false;
+  }
+
+  isTable(file: string): boolean {
+    const { name, ext } = posix.parse(file);
+    return ext.toLowerCase() === '.csv' && this.withoutId(name) !== name;
+  }
+
+  withoutId(name: string): string {
+    return name.replace(this.#hasShortIds && !longId.test(name) ? shortId : longId, '');
+  }
+
+  /** Strips the IDs from a folder path, along with the top-level folder that wraps the export. */
+  folderOf(path: string): string {
+    return path
+      .split('/')
+      .filter((name) => !/^Export-[0-9a-f-]{36}/.test(name))
+      .map((name) => this.withoutId(name))
+      .join('/');
+  }
 }
 
-export function isNotionTable(file: string): boolean {
-  const { name, ext } = posix.parse(file);
-  return ext.toLowerCase() === '.csv' && isNotionName(name);
+/**
+ * Some exports have IDs of five digits. `Invoice 10432` looks the same, so most names must have one, and something must
+ * tell them from numbers and words: letters in them, or the folder that Notion puts beside a page.
+ */
+function hasShortIds(files: readonly string[]): boolean {
+  const stems = files.filter((file) => /\.(?:md|csv)$/i.test(file)).map((file) => file.replace(/(?:_all)?\.\w+$/, ''));
+  const named = new Set(stems.filter((stem) => shortId.test(stem)));
+  if (named.size <= new Set(stems).size / 2) return false;
+  const lettered = [...named].map((stem) => stem.slice(-5)).filter((id) => /[a-f]/.test(id));
+  return (
+    lettered.length > 1 ||
+    lettered.some((id) => /\d/.test(id)) ||
+    [...named].some((stem) => named.has(posix.dirname(stem)))
+  );
 }
 
 /** Returns the name of the file with all of a database's rows. The file without `_all` only covers one view. */
@@ -22,20 +62,11 @@ export function completeTableOf(file: string): string {
   return file.replace(/(?:_all)?(\.csv)$/i, '_all$1');
 }
 
-/** Strips Notion's IDs from a folder path, along with the top-level folder that wraps the export. */
-export function withoutNotionIds(folder: string): string {
-  return folder
-    .split('/')
-    .filter((name) => !/^Export-[0-9a-f-]{36}/.test(name))
-    .map((name) => name.replace(notionId, ''))
-    .join('/');
-}
-
 /**
  * Reads a Notion page. File names are truncated, so the full title comes from the first line. The next paragraph holds
  * the page's properties.
  */
-export function notionPage(file: string, name: string, text: string): AppPage {
+export function notionPage(file: string, name: string, text: string, source: SourceFiles, names: NotionNames): AppPage {
   const [heading = ''] = /^\s*# .+\n*/.exec(text) ?? [];
   const body = text.slice(heading.length);
   const [properties = ''] = body.split('\n\n', 1);
@@ -46,56 +77,10 @@ export function notionPage(file: string, name: string, text: string): AppPage {
       .join(' '),
   );
   return {
-    title: firstHeading(heading) ?? name.replace(notionId, ''),
-    text: heading + tagged + body.slice(properties.length),
-    folder: withoutNotionIds(posix.parse(file).dir),
+    title: firstHeading(heading) ?? names.withoutId(name),
+    text: heading + notionBlocks(tagged + body.slice(properties.length), { file, source }),
+    folder: names.folderOf(posix.parse(file).dir),
     updated: /^(?:Last edited(?: time)?|Updated|上次编辑时间): (.+)/im.exec(properties)?.[1],
     created: /^(?:Created(?: time)?|创建时间): (.+)/im.exec(properties)?.[1],
   };
-}
-
-/**
- * Converts a database into a note with a table. If the file is skipped, returns the kind of remark to report.
- *
- * @param pageOf looks up a page's file by folder and title
- */
-export async function notionTable(
-  file: string,
-  csv: string,
-  pageOf: (folder: string, title: string) => string | undefined,
-): Promise<AppPage | 'too-long' | 'unreadable'> {
-  const rows = await csvRows(csv);
-  if (typeof rows === 'string') return rows;
-  const { dir, name } = posix.parse(file);
-  const [title, folder] = [name.replace(notionId, ''), withoutNotionIds(dir)];
-  const [head, ...body] = rows;
-  if (head === undefined) return { title, text: '', folder };
-  const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
-  const lines: string[] = [];
-  for (const [first = '', ...others] of body) {
-    const page = pageOf(posix.join(folder, title), first.trim());
-    const link = page === undefined ? cellOf(first) : `[](/${encodeURIComponent(page).replace(/[()]/g, '\\$&')})`;
-    lines.push(lineOf([link, ...others.map(cellOf)]));
-    if (lines.length % 200 === 0) await nextTurn(); // a long table must not delay a heartbeat
-  }
-  const top = lineOf(head.map(cellOf)) + lineOf(head.map(() => '---'));
-  const tables = splitIntoTables(lines, head.length).map((part) => top + part.join(''));
-  return { title, text: tables.join('\n'), folder };
-}
-
-/**
- * Converts a CSV cell to Markdown. Cells are plain text, except for URLs and for relations, which Notion writes as
- * `Title (path.md)`.
- */
-function cellOf(cell: string): string {
-  return cell
-    .trim()
-    .replace(
-      /(?<=^|, )([^,\n]{1,200}) \((\S{1,1000}\.md)\)(?=$|, )|https?:\/\/[^\s|]+|[\\`*_[\]<|$~{]|#(?=\S)|=(?==)|&(?=#?\w{1,32};)/g,
-      (found, title?: string, path?: string) => {
-        if (title !== undefined && path !== undefined) return `[${title.replace(/[[\]|\\]/g, ' ')}](<${path}>)`;
-        return found.length === 1 ? `\\${found}` : found;
-      },
-    )
-    .replaceAll('\n', '<br>');
 }
