@@ -7,6 +7,7 @@ import type { NoteId } from '../../notes/types.ts';
 import { isIoError, nullIfMissing } from '../../storage/errors.ts';
 import { nodeFiles } from '../../storage/files/file-layer.ts';
 import type { AttachmentReader } from '../../notebook/attachments/attachment-store.ts';
+import { forEachConcurrently, maxConcurrentSyncs } from '../shared/concurrency.ts';
 import { normalizeFileName } from '../shared/file-names.ts';
 import { copyImages } from '../shared/image-copies.ts';
 import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';
@@ -18,6 +19,20 @@ import { maxNoteBytes, readUserFile, removeUnfinishedFiles, writeUserFile } from
  * a note.
  */
 const foreign = 'foreign';
+
+export interface MirroredText {
+  readonly note: NoteId;
+  /** The preferred file name, without its extension. */
+  readonly stem: string;
+  readonly text: string;
+}
+
+interface PlannedWrite extends MirroredText {
+  readonly name: string;
+  readonly hash: string;
+  /** The hash of the file on the disk, or null if there is none. */
+  readonly found: string | null;
+}
 
 /**
  * Manages the Markdown files in a mirror folder. A file is only replaced or removed if it still has the content that
@@ -82,25 +97,30 @@ export class MirrorFiles {
     }
   }
 
-  /** @param stem the preferred file name, without its extension */
-  async write(note: NoteId, stem: string, text: string): Promise<void> {
-    const hash = hashOf(text);
-    const former = this.#nameOf.get(note);
-    if (former !== undefined && this.#ledger.files.get(former)?.stem !== stem) await this.remove(note);
-    const name = this.#nameOf.get(note) ?? (await this.#addFile(note, stem, hash));
-    const known = this.#ledger.files.get(name)?.hashes ?? [];
-    const found = await this.#hashOnDisk(name);
-    if (found !== null && found !== hash && !known.includes(found)) return void this.#changed.add(name);
-    this.#changed.delete(name);
-    if (found !== hash) {
-      await this.#ledger.record(name, { note, stem, hashes: found === null ? [hash] : [found, hash] });
-      const isUnchanged = async (): Promise<boolean> => (await this.#hashOnDisk(name)) === found;
-      if (!(await writeUserFile(join(this.#folder, name), text, { mayReplace: isUnchanged })))
-        return void this.#changed.add(name);
-    }
+  /**
+   * Writes the files of different notes, which share the syncs of the ledger and the folder. Returns the notes whose files
+   * failed.
+   */
+  async write(texts: readonly MirroredText[]): Promise<Set<NoteId>> {
+    const failed = new Set<NoteId>();
+    const attempt = (note: NoteId, step: () => Promise<void>): Promise<void> =>
+      step().catch(async () => {
+        failed.add(note);
+        await this.requireFolder();
+      });
+    const writes: PlannedWrite[] = [];
+    for (const each of texts) await attempt(each.note, async () => void writes.push(await this.#plan(each)));
+
+    const outdated = writes.filter(({ name, found, hash }) => found !== hash && !this.#changed.has(name));
+    await this.#record(outdated, ({ found, hash }) => (found === null ? [hash] : [found, hash]));
+    await forEachConcurrently(outdated, maxConcurrentSyncs, (each) => attempt(each.note, () => this.#replace(each)));
+
+    const current = writes.filter(({ note, name }) => !failed.has(note) && !this.#changed.has(name));
     // Until the rename is durable, a power cut could bring back the old content.
-    if (this.#ledger.files.get(name)?.hashes.length !== 1) await nodeFiles.syncDirectory(this.#folder);
-    await this.#ledger.record(name, { note, stem, hashes: [hash] });
+    if (current.some(({ name }) => this.#ledger.files.get(name)?.hashes.length !== 1))
+      await nodeFiles.syncDirectory(this.#folder);
+    await this.#record(current, ({ hash }) => [hash]);
+    return failed;
   }
 
   /** Returns the names of the images that this laptop does not have. */
@@ -119,17 +139,44 @@ export class MirrorFiles {
     this.#nameOf.delete(note);
   }
 
+  /** Names the note's file, and checks whether someone has changed it. */
+  async #plan(wanted: MirroredText): Promise<PlannedWrite> {
+    const { note, stem, text } = wanted;
+    const hash = hashOf(text);
+    const former = this.#nameOf.get(note);
+    if (former !== undefined && this.#ledger.files.get(former)?.stem !== stem) await this.remove(note);
+    const name = this.#nameOf.get(note);
+    if (name === undefined) return { ...wanted, hash, name: await this.#reserveName(note, stem), found: null };
+    const found = await this.#hashOnDisk(name);
+    const isOwn = found === null || found === hash || this.#ledger.files.get(name)?.hashes.includes(found) === true;
+    if (isOwn) this.#changed.delete(name);
+    else this.#changed.add(name);
+    return { ...wanted, hash, name, found };
+  }
+
+  async #record(writes: readonly PlannedWrite[], hashesOf: (write: PlannedWrite) => string[]): Promise<void> {
+    await Promise.all(
+      writes.map((each) =>
+        this.#ledger.record(each.name, { note: each.note, stem: each.stem, hashes: hashesOf(each) }),
+      ),
+    );
+  }
+
+  async #replace({ name, text, found }: PlannedWrite): Promise<void> {
+    const isUnchanged = async (): Promise<boolean> => (await this.#hashOnDisk(name)) === found;
+    if (!(await writeUserFile(join(this.#folder, name), text, { mayReplace: isUnchanged }))) this.#changed.add(name);
+  }
+
   /**
    * Finds an unused name. An existing file is never adopted, even with identical text, because it may be an imported
    * note's original.
    */
-  async #addFile(note: NoteId, stem: string, hash: string): Promise<string> {
+  async #reserveName(note: NoteId, stem: string): Promise<string> {
     for (let count = 1; ; count += 1) {
       const name = `${numbered(stem, count)}.md`;
       if (this.#takenNames.has(normalizeFileName(name))) continue;
       if ((await lstat(join(this.#folder, name)).catch(nullIfMissing)) !== null) continue;
       await this.requireFolder(); // on an unmounted disk, every name looks unused
-      await this.#ledger.record(name, { note, stem, hashes: [hash] });
       this.#takenNames.add(normalizeFileName(name));
       this.#nameOf.set(note, name);
       return name;
@@ -138,7 +185,8 @@ export class MirrorFiles {
 
   async #removeFile(name: string): Promise<void> {
     const file = this.#ledger.files.get(name);
-    if (file === undefined) return;
+    // The name was reserved, but recording it failed.
+    if (file === undefined) return void this.#takenNames.delete(normalizeFileName(name));
     const found = await this.#hashOnDisk(name);
     if (found === null || file.hashes.includes(found)) {
       await rm(join(this.#folder, name), { force: true });

@@ -6,7 +6,7 @@ import { lastPurgedNote } from '../../replica/disk/purge-record.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import { noteFileStem } from '../shared/file-names.ts';
-import { MirrorFiles } from './mirror-files.ts';
+import { MirrorFiles, type MirroredText } from './mirror-files.ts';
 import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';
 import { mirroredAttachments, removeUnusedAttachments } from './unused-attachments.ts';
 
@@ -16,6 +16,8 @@ import { mirroredAttachments, removeUnusedAttachments } from './unused-attachmen
  */
 const delayMs = 500;
 export const retryMs = 5_000;
+/** An edit waits for the current batch, which takes about 0.15 s with syncs of 10 ms. */
+const notesPerBatch = 32;
 
 export interface MirrorWriterOptions {
   readonly cluster: Cluster;
@@ -73,7 +75,7 @@ export class MirrorWriter {
     await this.#round();
   }
 
-  /** Resolves once the current file is finished. */
+  /** Resolves once the current batch is finished. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     for (const unsubscribe of this.#subscriptions) unsubscribe();
@@ -119,13 +121,9 @@ export class MirrorWriter {
     for (;;) {
       if (this.#isStopped || lifecycle.readyCluster !== cluster || cluster.parts.divergence.hasDiverged) return false;
       // Edits come first, so that they do not wait for thousands of other files.
-      const [note] = this.#edited.size > 0 ? this.#edited : this.#unchecked;
-      if (note === undefined) break;
-      for (const notes of [this.#edited, this.#unchecked, this.#failed]) notes.delete(note);
-      await this.#update(note).catch(async () => {
-        this.#failed.add(note);
-        await this.#files.requireFolder();
-      });
+      const batch = this.#takeBatch(this.#edited.size > 0 ? this.#edited : this.#unchecked);
+      if (batch.length === 0) break;
+      await this.#update(batch);
     }
     await this.#purgeIfDue();
     return this.#failed.size === 0;
@@ -137,7 +135,8 @@ export class MirrorWriter {
     const { notes, documents, clock } = cluster.parts;
     const purged = lastPurgedNote(notes);
     if (purged === (ledger.settings?.purged ?? '')) return;
-    for (const note of [...this.#files.notes()].filter((each) => notes.isDeleted(each))) await this.#update(note);
+    for (const note of [...this.#files.notes()].filter((each) => notes.isDeleted(each)))
+      await this.#removeIfDeleted(note);
     await ledger.compact();
 
     const names = await mirroredAttachments(settings.folder);
@@ -153,21 +152,50 @@ export class MirrorWriter {
     await ledger.configure({ ...settings, purged });
   }
 
-  async #update(note: NoteId): Promise<void> {
-    const { cluster, settings } = this.#options;
-    const line = cluster.parts.noteList.line(note);
-    if (line === null) {
-      this.#waitingForAttachments.delete(note);
-      // A laptop that is still catching up does not know every note, so only remove files whose notes are known to be
-      // deleted.
-      const isDeleted = cluster.parts.notes.isDeleted(note) || cluster.parts.documents.local(note)?.isDeleted === true;
-      if (isDeleted) await this.#files.remove(note);
-      return;
+  #takeBatch(due: ReadonlySet<NoteId>): NoteId[] {
+    const batch: NoteId[] = [];
+    for (const note of due) {
+      for (const notes of [this.#edited, this.#unchecked, this.#failed]) notes.delete(note);
+      if (batch.push(note) === notesPerBatch) break;
     }
-    const text = cluster.parts.noteList.textOf(note);
-    await this.#files.write(note, noteFileStem(line.title, settings.untitled), text);
+    return batch;
+  }
+
+  async #update(notes: readonly NoteId[]): Promise<void> {
+    const { cluster, settings } = this.#options;
+    const { noteList } = cluster.parts;
+    const texts: MirroredText[] = [];
+    for (const note of notes) {
+      const line = noteList.line(note);
+      if (line === null) await this.#attempt(note, () => this.#removeIfDeleted(note));
+      else texts.push({ note, stem: noteFileStem(line.title, settings.untitled), text: noteList.textOf(note) });
+    }
+    const failed = await this.#files.write(texts);
+    for (const { note, text } of texts) {
+      if (failed.has(note)) this.#failed.add(note);
+      else await this.#attempt(note, () => this.#copyImages(note, text));
+    }
+  }
+
+  /** One file's failure must not hold up the others, unless the whole folder is gone. */
+  async #attempt(note: NoteId, step: () => Promise<void>): Promise<void> {
+    await step().catch(async () => {
+      this.#failed.add(note);
+      await this.#files.requireFolder();
+    });
+  }
+
+  /** A laptop that is still catching up does not know every note, so a note must be known to be deleted. */
+  async #removeIfDeleted(note: NoteId): Promise<void> {
+    const { notes, documents, noteList } = this.#options.cluster.parts;
+    if (noteList.line(note) !== null) return;
+    this.#waitingForAttachments.delete(note);
+    if (notes.isDeleted(note) || documents.local(note)?.isDeleted === true) await this.#files.remove(note);
+  }
+
+  async #copyImages(note: NoteId, text: string): Promise<void> {
     this.#waitingForAttachments.add(note); // an image may arrive while we are copying
-    const missing = await this.#files.copyImages(text, cluster.parts.attachmentStore);
+    const missing = await this.#files.copyImages(text, this.#options.cluster.parts.attachmentStore);
     if (missing.length === 0) this.#waitingForAttachments.delete(note);
   }
 }

@@ -10,7 +10,12 @@ import { nullIfMissing } from '../../storage/errors.ts';
  *
  * @returns the names of the images that this laptop does not have
  */
-export async function copyImages(text: string, attachments: AttachmentReader, folder: string): Promise<string[]> {
+export async function copyImages(
+  text: string,
+  attachments: AttachmentReader,
+  folder: string,
+  { isDurable = true } = {},
+): Promise<string[]> {
   const missing: string[] = [];
   for (const name of attachmentsIn(text)) {
     const path = join(folder, attachmentAddress(name));
@@ -22,7 +27,7 @@ export async function copyImages(text: string, attachments: AttachmentReader, fo
     }
     // Don't create parent folders, which could recreate the mount point of an unplugged disk.
     if (!(await exists(dirname(path)))) await mkdir(dirname(path));
-    await writeUserFile(path, content, { isFromOthers: true });
+    await writeUserFile(path, content, { isFromOthers: true, isDurable });
   }
   return missing;
 }

@@ -19,18 +19,41 @@ export const lineContentKey = ({ key, isTicked }: InboxItem): string => `${key.r
  * it.
  */
 export class OriginalLines {
-  readonly #lines = new Map<string, LineInNote>();
+  /** The key of the line in each note, by context. The note that had it first is the original. */
+  readonly #holders = new Map<string, Map<NoteId, string>>();
+  readonly #contexts = new Map<NoteId, Set<string>>();
 
   add({ note, text }: SearchableNote, lines: readonly InboxItem[]): void {
-    for (const line of lines)
-      for (const context of contextsOf(line, text))
-        if (!this.#lines.has(context)) this.#lines.set(context, { note, key: line.key });
+    const contexts = this.#contexts.get(note) ?? new Set<string>();
+    for (const line of lines) {
+      for (const context of contextsOf(line, text).filter((each) => !contexts.has(each))) {
+        contexts.add(context);
+        this.#holders.set(context, (this.#holders.get(context) ?? new Map<NoteId, string>()).set(note, line.key));
+      }
+    }
+    if (contexts.size > 0) this.#contexts.set(note, contexts);
+  }
+
+  /** Replaces a note's lines. Those that it already had keep their precedence over copies. */
+  replace(source: SearchableNote, lines: readonly InboxItem[]): void {
+    const { note } = source;
+    const earlier = this.#contexts.get(note) ?? [];
+    this.#contexts.delete(note);
+    this.add(source, lines);
+    for (const context of earlier) {
+      if (this.#contexts.get(note)?.has(context) === true) continue;
+      this.#holders.get(context)?.delete(note);
+      if (this.#holders.get(context)?.size === 0) this.#holders.delete(context);
+    }
   }
 
   /** Returns the line in another note that `line` was copied from, if any. */
   originalOf({ note, text }: SearchableNote, line: InboxItem): LineInNote | undefined {
-    const equals = contextsOf(line, text).flatMap((context) => this.#lines.get(context) ?? []);
-    return equals.find((each) => each.note !== note);
+    for (const context of contextsOf(line, text)) {
+      const [first] = this.#holders.get(context) ?? [];
+      if (first !== undefined && first[0] !== note) return { note: first[0], key: first[1] };
+    }
+    return undefined;
   }
 }
 

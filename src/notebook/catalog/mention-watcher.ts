@@ -39,6 +39,15 @@ interface ChangedNotes {
   readonly deleted: Set<NoteId>;
 }
 
+/** Kept between scans, or each batch of an import would read all earlier notes again. */
+interface OriginalsIndex {
+  readonly lines: OriginalLines;
+  /** The text of each note whose lines are up to date. */
+  readonly texts: Map<NoteId, Text>;
+  /** Which lines address the user depends on everyone's names. */
+  readonly namesKey: string;
+}
+
 /**
  * Scans are debounced, because `@Ana` may be the start of `@Anabel`. The wait is capped, because a meeting may never
  * pause.
@@ -56,6 +65,7 @@ export class MentionWatcher {
   readonly #lastSeen = new Map<NoteId, SeenNote>();
   /** The notes changed since the last scan. A null key means all notes. */
   readonly #changed = new Map<NoteId | null, { readonly sinceMs: number; readonly lastMs: number }>();
+  #index: OriginalsIndex | null = null;
   #timer: Timer | null = null;
   #isRunning = false;
 
@@ -88,6 +98,7 @@ export class MentionWatcher {
   refreshSince(earlier: ReadonlyMap<NoteId, SeenNote>): Promise<void> {
     return this.#enqueue(() => {
       this.#lastSeen.clear();
+      this.#index = null;
       for (const [note, seen] of earlier) this.#lastSeen.set(note, seen);
       return this.#options.arrivals.includingEarlierChanges(() => this.#refreshNotes(this.#differingNotes()));
     });
@@ -172,37 +183,41 @@ export class MentionWatcher {
       .filter(({ added }) => added.length > 0);
     if (additions.length > 0) {
       const newLines = additions.flatMap(({ added }) => added);
-      const earlier = await agenda.ownLinesIn(this.#textsBefore(changed, newLines));
-      await runInSlices(clock, this.#announce(additions, earlier), sliceMs, { until: () => !this.#isRunning });
+      const originals = await this.#originalsBefore(changed, newLines);
+      await runInSlices(clock, this.#announce(additions, originals), sliceMs, { until: () => !this.#isRunning });
     }
     if (changed.deleted.size > 0) arrivals.deleted(changed.deleted);
     await marks.save();
   }
 
-  /** Yields the earlier texts. Notes that cannot be the source of any new line are blanked, to avoid parsing them. */
-  *#textsBefore({ edited }: ChangedNotes, newLines: readonly InboxItem[]): Generator<InboxSource> {
+  /** Returns the lines from before this scan, or at least those that a new line may have been copied from. */
+  async #originalsBefore({ edited }: ChangedNotes, newLines: readonly InboxItem[]): Promise<OriginalLines> {
+    const { clock, agenda } = this.#options;
+    const { namesKey } = agenda.reader();
+    if (this.#index?.namesKey !== namesKey) this.#index = { lines: new OriginalLines(), texts: new Map(), namesKey };
+    const { lines, texts } = this.#index;
     const mayBeOriginal = mayContainOriginals(newLines);
     const earlier = new Map(edited.map(({ before }) => [before.note, before]));
-    for (const [note, { text }] of this.#lastSeen)
-      yield (
-        earlier.get(note) ?? {
-          note,
-          title: '',
-          text: mayBeOriginal(text) ? text : Text.empty,
-          closed: noClosedThreads,
-        }
-      );
+    const outdated = [...this.#lastSeen].filter(([note, { text }]) => earlier.has(note) || texts.get(note) !== text);
+    const sources: InboxSource[] = [];
+    await runInSlices(clock, outdated.values(), sliceMs, {
+      each: ([note, { text }]) => {
+        const isRead = !earlier.has(note) && mayBeOriginal(text);
+        if (isRead) texts.set(note, text);
+        else texts.delete(note);
+        // Notes that cannot be the source of any new line are blanked, to avoid parsing them.
+        sources.push(earlier.get(note) ?? { note, title: '', ...unseen, ...(isRead && { text }) });
+      },
+    });
+    const found = await agenda.ownLinesIn(sources);
+    await runInSlices(clock, sources.values(), sliceMs, { each: (each) => lines.replace(each, found.get(each) ?? []) });
+    return lines;
   }
 
   *#announce(
     additions: readonly { readonly after: SearchableNote; readonly added: readonly InboxItem[] }[],
-    earlier: ReadonlyMap<SearchableNote, readonly InboxItem[]>,
+    originals: OriginalLines,
   ): Generator<void, void> {
-    const originals = new OriginalLines();
-    for (const [source, lines] of earlier) {
-      originals.add(source, lines);
-      yield;
-    }
     for (const { after, added } of additions) {
       yield* this.#options.arrivals.added(after, added, originals);
       originals.add(after, added);

@@ -8,6 +8,8 @@ import { temporaryPathBeside } from './temporary-names.ts';
 export interface ReplaceOptions {
   /** Whether to mark the file as a download, because other people wrote its content. */
   readonly isFromOthers?: boolean;
+  /** False skips the sync, so a power cut can leave the file incomplete. */
+  readonly isDurable?: boolean;
   /** Called just before the rename. Return false to leave the existing file in place. */
   readonly mayReplace?: () => Promise<boolean>;
   /** An unused path in the same folder. */
@@ -18,10 +20,10 @@ export interface ReplaceOptions {
 export async function replaceFile(
   file: string,
   content: string | Uint8Array | AsyncIterable<string | Uint8Array>,
-  { isFromOthers = false, mayReplace, temporary = temporaryPathBeside(file) }: ReplaceOptions = {},
+  { isFromOthers = false, isDurable = true, mayReplace, temporary = temporaryPathBeside(file) }: ReplaceOptions = {},
 ): Promise<boolean> {
   try {
-    await writeFile(temporary, content, { flag: 'wx', flush: true });
+    await writeFile(temporary, content, { flag: 'wx', flush: isDurable });
     if (isFromOthers) await markOrigin(temporary);
     const isAllowed = (await mayReplace?.()) ?? true;
     await (isAllowed ? renameFile(temporary, file) : rm(temporary));

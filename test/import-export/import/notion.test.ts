@@ -99,6 +99,17 @@ describe('A Notion export', () => {
     expect(notes['Page']).toBe(expected);
   });
 
+  it('brings the files that are indented below a paragraph, and keeps lists and code indented', async () => {
+    const { notes } = await convert({
+      [`Page ${id('a')}.md`]:
+        '# Page\n\nLunch\n\n    ![](a.png)\n\n    - One\n    and more\n        - Two\n\n    ```\n    if a:\n        b\n    ```',
+      'a.png': icon,
+    });
+    expect(notes['Page']).toBe(
+      `Lunch\n\n![](${iconAddress})\n\n- One\nand more\n    - Two\n\n\`\`\`\nif a:\n    b\n\`\`\``,
+    );
+  });
+
   it('is recognised by IDs of five digits', async () => {
     const { notes } = await convert({
       'Getting St 5f3a1.md': '# Getting Started\n\n[Tasks](Getting%20St%205f3a1/Tasks%2012345.csv)',

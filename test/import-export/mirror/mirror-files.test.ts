@@ -2,7 +2,7 @@ import fs, { readdir, rename, writeFile } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { MirrorFiles } from '../../../src/import-export/mirror/mirror-files.ts';
+import { MirrorFiles, type MirroredText } from '../../../src/import-export/mirror/mirror-files.ts';
 import { MirrorLedger } from '../../../src/import-export/mirror/mirror-ledger.ts';
 import { claimFolder } from '../../../src/import-export/mirror/mirror-marker.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
@@ -32,12 +32,15 @@ async function withMirror(folder: string, use: (files: MirrorFiles) => Promise<v
 
 const copyIcon = (files: MirrorFiles) => files.copyImages(`![](${iconAddress})`, { read: () => Promise.resolve(icon) });
 
+async function write(files: MirrorFiles, ...texts: MirroredText[]): Promise<void> {
+  if ((await files.write(texts)).size > 0) throw new Error('A write died.');
+}
+
 async function editNotes(files: MirrorFiles): Promise<void> {
-  await files.write('a', 'Plan', 'one');
-  await files.write('a', 'Plan', 'two');
-  await files.write('b', 'Costs', 'x');
+  await write(files, { note: 'a', stem: 'Plan', text: 'one' });
+  await write(files, { note: 'a', stem: 'Plan', text: 'two' }, { note: 'b', stem: 'Costs', text: 'x' });
   await copyIcon(files);
-  await files.write('a', 'Trip', 'three');
+  await write(files, { note: 'a', stem: 'Trip', text: 'three' });
   await files.remove('b');
 }
 
@@ -72,7 +75,7 @@ async function stepByStep(run: () => Promise<void>, before: (step: number) => Pr
 /** Restarts the mirror with different notes, and expects exactly their files. */
 async function expectToContinue(folder: string, when: string): Promise<void> {
   await withMirror(folder, async (files) => {
-    await files.write('a', 'Trip', 'four');
+    await write(files, { note: 'a', stem: 'Trip', text: 'four' });
     await files.remove('b');
     await copyIcon(files);
     expect(files.changedFiles(), when).toEqual([]);
@@ -123,6 +126,14 @@ describe("A mirror's files", () => {
     expect(step).toBeGreaterThan(30);
   });
 
+  it('get different names if their notes have one title and are written together', async () => {
+    const folder = await newFolder();
+    await withMirror(folder, (files) =>
+      write(files, ...['a', 'b'].map((note) => ({ note, stem: 'Plan', text: note }))),
+    );
+    expect(await markdownIn(folder)).toEqual({ 'Plan.md': 'one', 'Plan (2).md': 'a', 'Plan (3).md': 'b' });
+  });
+
   it('are written after a crash that left the marker file empty', async () => {
     const folder = await newFolder();
     await writeFile(join(folder, '.raftpad-mirror'), '');
@@ -143,7 +154,7 @@ describe('A mirror folder', () => {
     const ledger = await MirrorLedger.open(await laptops.folder());
     const settings = { folder, folderId, clusterId: 'camp', untitled: '', isOn: true };
     await ledger.configure(settings);
-    await new MirrorFiles(settings, ledger).write('a', 'Plan', 'one');
+    await write(new MirrorFiles(settings, ledger), { note: 'a', stem: 'Plan', text: 'one' });
     await ledger.configure({ ...settings, folder: 'elsewhere', folderId: 'other' });
 
     expect(await claimFolder(folder, 'Ana', ledger)).toBe(folderId);

@@ -1,8 +1,9 @@
-/** Rewrites the parts of a Notion page that are not Markdown: callouts, properties that name files, and unescaped paths. */
+/** Rewrites the parts of a Notion page that are not Markdown: callouts, indented blocks, properties that name files, and unescaped paths. */
 import { addressOf } from './app-page.ts';
 import { namedFile, withValueLinks, type NotionPlace } from './notion-values.ts';
 
 const maxCalloutDepth = 20;
+const indentWidth = 4;
 
 export function notionBlocks(text: string, place: NotionPlace): string {
   const page = new PageWriter(place);
@@ -19,13 +20,17 @@ class PageWriter {
   /** What the innermost callout has so far, or `closed` directly after its end. */
   #progress: 'tag' | 'title' | 'text' | 'closed' = 'text';
   #fence: string | null = null;
+  /** Whether the latest block at each level of indentation is a list item. */
+  readonly #parents: boolean[] = [];
+  /** How much of the current block's indentation is removed. */
+  #outdent = 0;
 
   constructor(place: NotionPlace) {
     this.#place = place;
   }
 
   add(line: string): void {
-    let rest = line;
+    let rest = this.#outdented(line);
     for (const indent of this.#callouts)
       rest = rest.slice([indent, indent.trimEnd()].find((each) => rest.startsWith(each))?.length ?? 0);
     // Without an empty line, the next paragraph would continue the callout.
@@ -38,6 +43,19 @@ class PageWriter {
 
   toString(): string {
     return this.#lines.join('\n');
+  }
+
+  /** Notion indents the children of any block. Outside a list, Markdown would take them for code. */
+  #outdented(line: string): string {
+    const indent = line.search(/[^ ]|$/);
+    const isItem = /^ *(?:[-*]|\d+\.) /.test(line);
+    if (this.#fence === null && indent < line.length) {
+      const level = Math.min(Math.floor(indent / indentWidth), this.#parents.length);
+      const isNewBlock = isItem || level === this.#parents.length || !/[^\s>]/.test(this.#lines.at(-1) ?? '');
+      if (isNewBlock) this.#parents.splice(level, Infinity, isItem);
+      this.#outdent = indentWidth * this.#parents.slice(0, level).filter((isList) => !isList).length;
+    }
+    return line.slice(Math.min(indent, this.#outdent));
   }
 
   #addBlock(line: string): void {
