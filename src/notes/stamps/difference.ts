@@ -14,6 +14,8 @@ import type { StampedNote } from './stamped-note.ts';
  * @param typingAt a position in `before`. If lines were reordered, its line stays put and the others move around it
  */
 export function changeBetween(before: StampedNote, after: StampedNote, typingAt: number | null = null): ChangeSet {
+  // The same result without pairing lines, which every member would do for each imported note.
+  if (before.text.length === 0) return ChangeSet.of({ from: 0, insert: after.text }, 0);
   const [old, lines] = [linesOf(before), linesOf(after)];
   const i = typingAt === null ? -1 : before.text.lineAt(typingAt).number - 1;
   const j = i === -1 ? -1 : lines.findIndex(({ id, text }) => id === old[i]?.id && text === old[i].text);

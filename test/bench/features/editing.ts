@@ -63,7 +63,7 @@ export const editingFeatures = {
     return { members: [member], run: () => listAndTick(member) };
   },
 
-  async search(laptops, inputs) {
+  async 'search-words'(laptops, inputs) {
     const { member, count } = await startWithNotebook(laptops, inputs);
     const run = async (): Promise<void> => {
       const search = async (text: string) => (await member.call('search', { text, all: true, operators: true })).hits;

@@ -1,19 +1,43 @@
 /** The features that read or write the user's files. */
 import assert from 'node:assert/strict';
-import { readdir, writeFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Shell } from '../../cli/support/shell.ts';
+import { writeFolder } from '../../support/members/folders.ts';
 import type { Laptops, MemberProcess } from '../../support/members/harness.ts';
 import { backupRefresh } from './backup-refresh.ts';
 import type { Inputs } from './inputs.ts';
-import { probed, startWithNote, startWithNotebook, timeoutMs, type Feature, type Trial } from './trial.ts';
+import { folderOf, probed, startWithNote, startWithNotebook, timeoutMs, type Feature, type Trial } from './trial.ts';
 
 export const fileFeatures = {
   async 'import-markdown'(laptops, inputs) {
-    const path = await laptops.folder();
     const notes = [...inputs.shortNotes(), { title: 'Manuscript', text: inputs.manuscript() }];
-    for (const { title, text } of notes) await writeFile(join(path, `${title}.md`), text);
-    return await importInto(laptops, path, notes.length);
+    return await importInto(laptops, await folderOf(laptops, notes), notes.length);
+  },
+
+  /** One database, whose rows share ten titles. Every tenth has a file. */
+  async 'import-notion'(laptops, inputs) {
+    const folder = `Meetings ${'a'.repeat(32)}`;
+    const files: Record<string, string> = {};
+    const rows = inputs.shortNotes().map(({ text }, number) => {
+      const name = `Meeting ${number % 10}`;
+      const slides = number % 10 === 0 ? `${number}.pdf` : '';
+      if (slides !== '') files[`${folder}/${slides}`] = `%PDF ${number}`;
+      files[`${folder}/${name} ${String(number).padStart(32, 'b')}.md`] =
+        `# ${name}\n\nNumber: ${number}\nSlides: ${slides}\n\n<aside>\n💡 ${inputs.prose.words(8)}\n\n</aside>\n\n${text}`;
+      return `${number},${name},${slides && `${encodeURI(folder)}/${slides}`}\n`;
+    });
+    files[`${folder}.csv`] = `Number,Name,Slides\n${rows.join('')}`;
+    return await importInto(laptops, await writeFolder(await laptops.folder(), files), rows.length + 1);
+  },
+
+  async 'import-cli'(laptops, inputs) {
+    const notes = inputs.shortNotes();
+    const path = await folderOf(laptops, notes);
+    const member = await startEmpty(laptops);
+    const run = async (): Promise<void> =>
+      assert.ok((await Shell.of(member).output('import', path)).startsWith(`Imported ${notes.length} notes`));
+    return { members: [member], run };
   },
 
   async 'import-word'(laptops, inputs) {

@@ -1,3 +1,4 @@
+import { addDays, dayAt } from '../../../src/api/shared/calendar.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import { ProseGenerator } from '../aged/prose-generator.ts';
 
@@ -36,6 +37,15 @@ export class Inputs {
     return Array.from({ length: count }, (_, number) => {
       const blocks = repeatUntil(shortNoteLength, () => `${this.#block(`Note ${this.random.below(count)}`)}\n\n`);
       return { title: `Note ${number}`, text: `#${commonTag} ${this.prose.tag()}\n\n${blocks}` };
+    });
+  }
+
+  /** Like `shortNotes`, but a fifth are the daily notes before today, and the first is their template. */
+  journal(): GeneratedNote[] {
+    const today = dayAt(Date.now());
+    return this.shortNotes().map(({ title, text }, number) => {
+      if (number === 0) return { title, text: '#template/daily {{date:dddd}}\n' };
+      return { title: number % 5 === 0 ? addDays(today, -number / 5) : title, text };
     });
   }
 

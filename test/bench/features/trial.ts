@@ -1,10 +1,12 @@
 /** What the features have in common: the shape of a measurement, and the members and notes that it starts from. */
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Command } from '../../../src/notes/types.ts';
 import { fill } from '../../support/members/filled-log.ts';
 import type { Laptops, MemberOptions, MemberProcess } from '../../support/members/harness.ts';
 import { waitUntilIdle, withBlockProbe } from '../aged/meters.ts';
 import { sleep } from '../usage.ts';
-import type { Inputs, Splice } from './inputs.ts';
+import type { GeneratedNote, Inputs, Splice } from './inputs.ts';
 
 /** Prepares new members for one use of a feature. */
 export type Feature = (laptops: Laptops, inputs: Inputs) => Promise<Trial>;
@@ -37,8 +39,8 @@ export async function startWithNote(laptops: Laptops, text: string): Promise<Mem
 export async function startWithNotebook(
   laptops: Laptops,
   inputs: Inputs,
+  notes = inputs.shortNotes(),
 ): Promise<{ readonly member: MemberProcess; readonly count: number }> {
-  const notes = inputs.shortNotes();
   const stopped = await startWithNote(laptops, inputs.manuscript());
   await stopped.end('SIGTERM');
   const commands = notes.flatMap(({ title, text }, number): Command[] => [
@@ -49,6 +51,13 @@ export async function startWithNotebook(
   const member = await laptops.restart(stopped);
   await member.call('notes.list', { linearizable: true, timeoutMs });
   return { member, count: notes.length + 1 };
+}
+
+/** Returns a new folder with a Markdown file for each note. */
+export async function folderOf(laptops: Pick<Laptops, 'folder'>, notes: readonly GeneratedNote[]): Promise<string> {
+  const path = await laptops.folder();
+  for (const { title, text } of notes) await writeFile(join(path, `${title}.md`), text);
+  return path;
 }
 
 export async function edit(member: MemberProcess, note: string, splices: Splice[]): Promise<void> {

@@ -21,6 +21,35 @@ const allKinds = Object.keys(longNotes) as NoteKind[];
 const count = (text: string, part: string): number => text.split(part).length - 1;
 
 export const windowFeatures = {
+  'window-find': {
+    ...inNotes('search', ['list', 'line', 'table'], {
+      async prepare(app) {
+        await app.get('editor').press('ControlOrMeta+f');
+        return () => searchFor(app, 'TODO');
+      },
+      check: (after, before) => assert.ok(after === before, 'The search changed the note.'),
+    }),
+    ...inNotes('type', ['list', 'line', 'table'], {
+      async prepare(app) {
+        await app.get('editor').press('ControlOrMeta+f');
+        await searchFor(app, 'TODO');
+        await app.get('editor').press('ArrowRight');
+        return () => app.page.keyboard.type(' aardvarks');
+      },
+      check: (after) => assert.match(after, /TODO aardvarks/),
+    }),
+  },
+  'window-days': inNotes('tomorrow', ['paragraphs', 'tasks'], {
+    edit: (text) => `${text}\n- [ ] Pump`,
+    async prepare(app) {
+      await app.type('');
+      return async () => {
+        await app.page.keyboard.type(' @tomo');
+        await app.page.getByRole('option', { name: /Tomorrow/ }).click();
+      };
+    },
+    check: (after) => assert.match(after, /Pump \d{4}-\d\d-\d\d/),
+  }),
   'window-replace': {
     ...inNotes('start', allKinds, replaceAll('TODO ', '')),
     // These two need the typing rules: a pair of marks loses its text, and a pipe must be escaped.
@@ -86,6 +115,11 @@ function inNotes(name: string, kinds: readonly NoteKind[], action: Action, label
     },
   });
   return Object.fromEntries(kinds.map((kind) => [`${name}.${kind}`, inNote(kind)]));
+}
+
+async function searchFor(app: DesktopApp, text: string): Promise<void> {
+  await app.page.keyboard.type(text);
+  await app.page.locator('.cm-searchMatch-selected', { hasText: text }).waitFor();
 }
 
 function replaceAll(search: string, replace: string): Action {
