@@ -1,4 +1,4 @@
-import type { SyntaxNode } from '@lezer/common';
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { countLeading } from '../raft/binary-search.ts';
 import { hiddenMarksOf, type HiddenMark } from './hidden-marks.ts';
 import { isOneOf, type NodeNames } from './node-kinds.ts';
@@ -16,25 +16,27 @@ export class VisibleText {
   /** Each mark's position in `text`. */
   readonly #places: number[] = [];
 
-  /** `range` is the whole note or a single node. Nodes named in `omitted`, and the `cuts`, are dropped entirely. */
+  /** `range` is a single node, or any part of the note. Nodes named in `omitted`, and the `cuts`, are dropped entirely. */
   constructor(
     note: ParsedNote,
-    range: SyntaxNode = note.tree.topNode,
+    range: SyntaxNode | SourceRange = note.tree.topNode,
     omitted: NodeNames = [],
     cuts: readonly SourceRange[] = [],
   ) {
     const found: HiddenMark[] = cuts.map(({ from, to }) => ({ from, to, shown: '' }));
-    range.cursor().iterate((node) => {
+    const enter = (node: SyntaxNodeRef): boolean => {
       const isOmitted = isOneOf(node.name, omitted);
       for (const mark of isOmitted ? [{ from: node.from, to: node.to, shown: '' }] : hiddenMarksOf(node, note))
         found.push(mark);
       return !isOmitted;
-    });
+    };
+    if ('cursor' in range) range.cursor().iterate(enter);
+    else note.tree.iterate({ from: range.from, to: range.to, enter });
     const marks: HiddenMark[] = [];
     let text = '';
     let end = range.from;
     for (const mark of found.sort((a, b) => a.from - b.from || b.to - a.to)) {
-      if (mark.to <= end) continue;
+      if (mark.to <= end || mark.from > range.to) continue;
       text += note.slice(end, Math.max(end, mark.from));
       this.#places.push(text.length);
       marks.push(mark.from < end ? { ...mark, from: end } : mark);

@@ -2,7 +2,6 @@
 import type { SearchQuery } from '@codemirror/search';
 import { Text } from '@codemirror/state';
 import type { EditorState } from '@codemirror/state';
-import type { SyntaxNode } from '@lezer/common';
 import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
@@ -53,16 +52,14 @@ export function findMatches(state: EditorState, query: SearchQuery, from = 0): G
   return hitsIn(parsed, parsedNoteOf(parsed).tree.topNode, query, from);
 }
 
-/**
- * Returns the matches in the top-level nodes around a range. Unlike `findMatches`, this is fast enough to run on every
- * keystroke.
- */
-export function findMatchesNear(state: EditorState, query: SearchQuery, { from, to }: SourceRange): FindMatch[] {
-  const sections: SyntaxNode[] = [];
-  const { topNode } = parsedNoteOf(state).tree;
-  for (let node = topNode.childAfter(from); node !== null && node.from <= to; node = node.nextSibling)
-    sections.push(node);
-  return sections.flatMap((section) => [...hitsIn(state, section, query, section.from)]);
+/** How much text to search on either side of the range. Rounding to it lets small scrolls reuse the searched text. */
+const nearLength = 2_048;
+
+/** Returns the matches that touch a range. Unlike `findMatches`, this is fast enough to run on every keystroke. */
+export function findMatchesNear(state: EditorState, query: SearchQuery, range: SourceRange): FindMatch[] {
+  const from = Math.max(0, (Math.floor(range.from / nearLength) - 1) * nearLength);
+  const to = Math.min(parsedNoteOf(state).tree.length, (Math.ceil(range.to / nearLength) + 1) * nearLength);
+  return from < to ? [...hitsIn(state, { from, to }, query, from, range)] : [];
 }
 
 /** Returns the shown text of a range within one block. */
@@ -84,19 +81,19 @@ interface SearchedText {
   readonly text: Text;
 }
 
-/** Cached by document, then by node range. */
+/** Cached by document, then by range. */
 const searchedTexts = new WeakMap<Text, Map<string, SearchedText>>();
 
 /** Footnote labels are excluded, because they must keep matching their references. */
 const omitted: NodeNames = ['FootnoteLabel'];
 
-function searchedText(state: EditorState, node: SyntaxNode): SearchedText {
+function searchedText(state: EditorState, range: SourceRange): SearchedText {
   const known = searchedTexts.get(state.doc) ?? new Map<string, SearchedText>();
   searchedTexts.set(state.doc, known);
-  const key = `${node.from} ${node.to}`;
+  const key = `${range.from} ${range.to}`;
   const before = known.get(key);
   if (before !== undefined) return before;
-  const shown = new VisibleText(parsedNoteOf(state), node, omitted, lineMarksIn(state, node));
+  const shown = new VisibleText(parsedNoteOf(state), range, omitted, lineMarksIn(state, range));
   const searched = { shown, text: Text.of(shown.text.split('\n')) };
   known.set(key, searched);
   return searched;
@@ -112,21 +109,32 @@ const plainLine = /^(?:[-+*>] )?\p{L}|^>?$/u;
  *     '‸1. a⏎   - b' Pattern:"^\w" ReplaceAll:"c" → '‸1. c⏎   - c'
  *     '‸[^1]: a⏎⏎    b' Pattern:".+" ReplaceAll:"c" → '‸[^1]: c⏎⏎    c'
  */
-function lineMarksIn(state: EditorState, node: SyntaxNode): SourceRange[] {
-  return linesBetween(state, node.from, node.to).flatMap(({ from, text }) => {
+function lineMarksIn(state: EditorState, range: SourceRange): SourceRange[] {
+  return linesBetween(state, range.from, range.to).flatMap(({ from, text }) => {
     if (plainLine.test(text)) return [];
     const { heading, textFrom } = lineMarksAt(state, from);
     const to = heading.startsWith('[!') ? textFrom - heading.length : textFrom;
-    return from < to && to <= node.to ? { from, to } : [];
+    return from < to && to <= range.to ? { from, to } : [];
   });
 }
 
-function* hitsIn(state: EditorState, node: SyntaxNode, query: SearchQuery, start: number): Generator<FindMatch> {
+/** Yields the matches in `range` from `start` on, if they touch `wanted`. */
+function* hitsIn(
+  state: EditorState,
+  range: SourceRange,
+  query: SearchQuery,
+  start: number,
+  wanted = range,
+): Generator<FindMatch> {
   if (!query.valid) return;
-  const { shown, text } = searchedText(state, node);
+  const { shown, text } = searchedText(state, range);
+  const first = shown.positionOf(wanted.from);
+  const last = shown.positionOf(wanted.to);
   const cursor = query.getCursor(text, Math.min(text.length, shown.positionOf(start)));
   for (let next = cursor.next(); next.done !== true; next = cursor.next()) {
     const found: SourceRange & { readonly precise?: boolean; readonly match?: readonly string[] } = next.value;
+    if (found.from > last) return;
+    if (found.to < first) continue;
     const piecesOf = (from = 0, to = found.to - found.from): SourceRange[] =>
       piecesIn(shown, { from: found.from + from, to: found.from + to });
     const pieces = piecesOf();

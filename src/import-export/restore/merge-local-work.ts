@@ -63,12 +63,12 @@ export async function mergeLocalWork(
     if (plan === 'by-hand') continue;
     if (plan !== 'arrived') {
       if (!(await noteSync.bring(note, plan, editor))) continue;
-      // The vouching is only in memory.
-      if (documents.isWaiting(note)) await documents.flush(note, limit);
       changed.add(note);
     }
     settled.add(note);
   }
+  // The vouching is only in memory.
+  for (const note of changed) if (documents.isWaiting(note)) await documents.flush(note, limit);
   for (const command of applicable) if (await repeat(command, cluster, limit)) changed.add(command.note);
   return { settled, merged: changed.size };
 }

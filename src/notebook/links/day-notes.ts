@@ -14,11 +14,13 @@ import { derivedNoteId } from '../editing/notes-driver.ts';
 import { splicesBetween } from '../editing/replacement.ts';
 import type { LinkUpdates } from './link-updates.ts';
 import type { NoteLinks } from './note-links.ts';
+import type { TitleIndex } from './title-index.ts';
 
 export type DayNotesOptions = BinParts & {
   readonly clusterId: string;
   readonly noteIndex: Pick<NoteIndex, 'withExactTag'>;
   readonly noteLinks: Pick<NoteLinks, 'titles'>;
+  readonly titleIndex: Pick<TitleIndex, 'notesOfDay'>;
   readonly linkUpdates: Pick<LinkUpdates, 'release'>;
 };
 
@@ -47,7 +49,7 @@ export class DayNotes {
   }
 
   async page(date: Day): Promise<DayPage> {
-    const owner = this.#owners().get(date);
+    const owner = this.#ownerOf(date);
     if (owner !== undefined) return { state: owner.isDeleted ? 'in-bin' : 'written', note: owner.note };
     return { state: 'unwritten', note: this.#newId(date), template: await this.#template(date) };
   }
@@ -57,7 +59,7 @@ export class DayNotes {
     const { clock, documents, linkUpdates } = this.#options;
     const seen = withPlainLineBreaks(template ?? (await this.#template(date)));
     const unused = this.#newId(date);
-    const owner = shown === undefined ? this.#owners().get(date) : undefined;
+    const owner = shown === undefined ? this.#ownerOf(date) : undefined;
     if (owner?.isDeleted === true) throw noEffectError('note-deleted');
     const note = shown ?? owner?.note ?? unused;
     if (note === unused) {
@@ -70,6 +72,18 @@ export class DayNotes {
     const wanted = documents.withChangesSince(note, Text.of(seen.split('\n')), withPlainLineBreaks(text));
     await documents.edit(note, splicesBetween(current, wanted), null);
     return note;
+  }
+
+  /** Usually no note or one has ever had the date, and there are no claims to weigh. */
+  #ownerOf(date: Day): LinkOwner | undefined {
+    const { documents, notes, titleIndex } = this.#options;
+    const [note, ...rivals] = titleIndex.notesOfDay(date);
+    if (note === undefined) return undefined;
+    const local = documents.local(note);
+    const committed = notes.document(note);
+    const exists = local?.isDeleted !== true && (committed !== null || documents.isArriving(note));
+    const isCurrent = exists && dayOfTitle(local?.title ?? committed?.title ?? '') === date;
+    return isCurrent && rivals.length === 0 ? { note, isDeleted: false } : this.#owners().get(date);
   }
 
   #owners(): Map<Day, LinkOwner> {
@@ -113,7 +127,7 @@ export class DayNotes {
 
 /**
  * Returns the notes that decide where a date leads: those that ever had one as their title, and their present namesakes.
- * Resolving all titles would take most of the time that Today has to open.
+ * Resolving all titles would take most of the time that the calendar has to open.
  */
 function withDateTitles(notes: readonly NoteTitles[]): NoteTitles[] {
   const isDate = ({ title }: { readonly title: string }): boolean => dayOfTitle(title) !== null;

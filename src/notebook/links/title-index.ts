@@ -1,3 +1,5 @@
+import type { Day } from '../../api/shared/calendar.ts';
+import { dayOfTitle } from '../../markdown/agenda/written-dates.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { titleKey } from '../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../notes/types.ts';
@@ -11,11 +13,13 @@ interface TitleIndexOptions {
 /**
  * Indexes the titles that notes have given up, and those that they have only on this laptop, by title key. Every new note
  * and rename asks about them, and reading all notes each time would make thousands of new notes take quadratic time.
+ * Also indexes the titles that are dates, so that opening a day does not read all notes either.
  */
 export class TitleIndex {
   readonly #options: TitleIndexOptions;
   readonly #former = new NotesByKey();
   readonly #uncommitted = new NotesByKey();
+  readonly #days = new NotesByKey();
   /** The notes to read before the next answer, or null for all. */
   #stale: Set<NoteId> | null = null;
 
@@ -58,11 +62,18 @@ export class TitleIndex {
     return reuses;
   }
 
+  /** Returns the notes whose title is this day, or once was, in any spelling. Includes the notes in the bin. */
+  notesOfDay(date: Day): NoteId[] {
+    this.#refresh();
+    return this.#days.notesOf(date);
+  }
+
   #refresh(): void {
     const { notes, documents } = this.#options;
     if (this.#stale === null) {
       this.#former.clear();
       this.#uncommitted.clear();
+      this.#days.clear();
     }
     const stale = this.#stale ?? [...notes.allTitles().map(({ note }) => note), ...documents.waitingNotes()];
     this.#stale = new Set();
@@ -79,6 +90,11 @@ export class TitleIndex {
     const key = titleKey(local?.title ?? '');
     const isUncommitted = key !== '' && key !== titleKey(notes.document(note)?.title ?? '');
     this.#uncommitted.set(note, isUncommitted ? [key] : []);
+    const all = [...logged, ...(local?.titles ?? []), local?.title ?? ''];
+    this.#days.set(
+      note,
+      all.flatMap((each) => dayOfTitle(titleKey(each)) ?? []),
+    );
   }
 }
 
@@ -100,7 +116,11 @@ class NotesByKey {
 
   /** Returns the note that got this key last. */
   latest(key: string): NoteId | undefined {
-    return [...(this.#notes.get(key) ?? [])].at(-1);
+    return this.notesOf(key).at(-1);
+  }
+
+  notesOf(key: string): NoteId[] {
+    return [...(this.#notes.get(key) ?? [])];
   }
 
   set(note: NoteId, keys: readonly string[]): void {

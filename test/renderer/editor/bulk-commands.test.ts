@@ -4,7 +4,12 @@ import { EditorView, type DecorationSet } from '@codemirror/view';
 import { TreeCursor } from '@lezer/common';
 import { describe, expect, it, vi } from 'vitest';
 import { queryOf } from '../../../renderer/editor/find/find-commands.ts';
-import { countMatches } from '../../../renderer/editor/find/matches.ts';
+import {
+  countMatches,
+  ensureFullyParsed,
+  findMatches,
+  findMatchesNear,
+} from '../../../renderer/editor/find/matches.ts';
 import { onRefusedFormat } from '../../../renderer/editor/marks/refusal.ts';
 import { synchronization } from '../../../renderer/editor/synchronization.ts';
 import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
@@ -165,6 +170,25 @@ it.each([
   expect(one).toMatch(/^a\(\*\*b\)?\*\*/);
   expect(withoutFormat(Array(30).fill(piece).join(gap))).toBe(Array(30).fill(one).join(gap));
 });
+
+it.each(Object.entries(blocks))(
+  'the highlights in a long %s only read the text near the screen',
+  (_name, [start, piece]) => {
+    const text = start + Array.from({ length: 1_500 }, (_, number) => piece('order pa**per** today', number)).join('');
+    const state = ensureFullyParsed(new Keyboard(text).press('Find:"paper"').state);
+    const screen = { from: 20_005, to: 21_000 };
+    const slices = vi.spyOn(ParsedNote.prototype, 'slice');
+    const near = findMatchesNear(state, queryOf(state), screen);
+    const read = slices.mock.calls.reduce((total, [from, to]) => total + to - from, 0);
+    slices.mockRestore();
+    const onScreen = (hits: Iterable<Range>): number[][] =>
+      [...hits].filter(({ from, to }) => to > screen.from && from < screen.to).map(({ from, to }) => [from, to]);
+    expect(onScreen(near).length).toBeGreaterThan(10);
+    expect(onScreen(near)).toEqual(onScreen(findMatches(state, queryOf(state))));
+    expect(read).toBeGreaterThan(0);
+    expect(read).toBeLessThan(12_000);
+  },
+);
 
 it('a long remark takes linear work to find each space', () => {
   const [short, long] = [100, 400].map((count) => {

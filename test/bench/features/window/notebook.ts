@@ -53,7 +53,7 @@ async function useEach(app: DesktopApp): Promise<BenchResults> {
   await app.page.keyboard.press('Escape');
   await app.get('open-search').click();
   await app.get('search-input').waitFor();
-  const typeQuery = `Object.assign(${element('search-input')}, { value: 'by:me before:tomorrow laptop' })
+  const typeQuery = `Object.assign(${element('search-input')}, { value: 'by:me after:2001-01-01 laptop' })
     .dispatchEvent(new InputEvent('input', { bubbles: true }))`;
   await time('search', { action: typeQuery, isShown: element('search-hit', 'mark') });
   await app.page.keyboard.press('Escape');
