@@ -1,5 +1,6 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Method, Params, Results } from '../../src/api/contract.ts';
+import { OriginalLines } from '../../src/notebook/catalog/copied-lines.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { imageOf } from './support/disk-image.ts';
 import type { Laptop } from './support/laptop.ts';
@@ -72,6 +73,36 @@ describe('the inbox', () => {
     const { ana, write, count, words } = await minutes();
     await write(ana, `{==Nine==}${comment('Bo', 'Right, @Ana?')}`);
     expect([count(), await words()]).toEqual([0, [['Right, @Ana?'], []]]);
+  });
+
+  it('recognises a line that was copied from another note, but not once the original is long gone', async () => {
+    const { time, bo, call, write, count } = await minutes();
+    const addNote = async (text: string): Promise<string> => {
+      const { note } = await call(bo, 'notes.create', { title: '' });
+      await call(bo, 'notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }] });
+      await time.pass(lookMs);
+      return note;
+    };
+    await write(bo, 'Ask @Ana');
+    const copy = await addNote('Monday\n\nAsk @Ana');
+    expect(count()).toBe(1);
+    await call(bo, 'notes.edit', { note: copy, splices: [{ from: 8, to: 16, insert: '' }] });
+    await write(bo, '', 'Ask @Ana');
+    await time.pass(20 * 60_000);
+    await addNote('Monday\n\nAsk @Ana');
+    expect(count()).toBe(1);
+  });
+
+  it('does not read all earlier notes again for each new one', async () => {
+    const { office, time } = await minutes();
+    const added = vi.spyOn(OriginalLines.prototype, 'add');
+    onTestFinished(() => added.mockRestore());
+    for (let number = 1; number <= 12; number += 1) {
+      added.mockClear();
+      await office.createNote(`Report ${number}\n\nPlease review this, @Ana`);
+      await time.pass(lookMs);
+    }
+    expect(added.mock.calls.filter(([, lines]) => lines.length > 0).length).toBeOneOf([1, 2]);
   });
 
   it('stops counting a line that is deleted or ticked, or whose note is deleted', async () => {
