@@ -56,6 +56,15 @@ describe('A Notion export', () => {
     expect(notes['Bo']).toBe('[[Gear]]');
   });
 
+  it('tells files with one name apart, and leaves a sentence that ends in a path', async () => {
+    const { notes } = await convert({
+      [`Gear/Tent ${id('a')}.md`]: '# Tent\n\nManual: ../a.pdf\nHint: see old/a.pdf',
+      'Gear/a.pdf': 'another file',
+      'a.pdf': '%PDF',
+    });
+    expect(notes['Tent']).toBe(`Manual: [a.pdf](${pdf})\nHint: see old/a.pdf`);
+  });
+
   it('links the relations among a page’s properties', async () => {
     const { notes } = await convert({
       [`Tent ${id('a')}.md`]: `# Tent\n\nOwner: Bo (Bo%20${id('b')}.md), Cy (old) (Cy%20(old)%20${id('c')}.md)`,

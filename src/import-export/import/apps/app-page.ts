@@ -1,3 +1,5 @@
+import { posix } from 'node:path';
+
 /** An imported file, interpreted by its source app's conventions. */
 export interface AppPage {
   readonly title: string;
@@ -24,7 +26,8 @@ export function lettersOf(text: string): string {
   return text.replace(/[^\p{L}\p{N}]/gu, '');
 }
 
-/** Returns the address of a file in the import, for a link that is safe anywhere in Markdown. */
-export function addressOf(file: string): string {
-  return `/${encodeURIComponent(file).replaceAll('(', '%28').replaceAll(')', '%29')}`;
+/** Returns an address for a link from one file of the import to another, which is safe anywhere in Markdown. */
+export function addressOf(file: string, from: string): string {
+  const path = posix.relative(posix.dirname(`/${from}`), `/${file}`);
+  return `./${encodeURIComponent(path).replaceAll('(', '%28').replaceAll(')', '%29')}`;
 }

@@ -68,8 +68,8 @@ function withAssetLinks(file: string, text: string, source: SourceFiles): string
   return text.replace(
     /(?<![[\]])\[(?:assets|(?:image|file):[\w-]+)\/([^\]\n]{1,255})\](?![(:[])/g,
     (written, name: string) => {
-      const asset = source.resolve(file, posix.join('/', posix.dirname(file), 'assets', name));
-      return asset === null ? written : `${imageExtension.test(asset) ? '!' : ''}[](${addressOf(asset)})`;
+      const asset = source.resolve(file, `assets/${name}`);
+      return asset === null ? written : `${imageExtension.test(asset) ? '!' : ''}[](${addressOf(asset, file)})`;
     },
   );
 }

@@ -19,7 +19,9 @@ const relation = /^(.+) \((\S+\.md)\)$/;
 export function namedFile(path: string, place: NotionPlace): string | null {
   if (path.length > maxPathLength || !/\.\w+$|\/./.test(path) || path.includes('://')) return null;
   const { file, source } = place;
-  return source.resolve(file, decodeUrl(path)) ?? source.resolve(file, path) ?? movedFile(decodeUrl(path), place);
+  const exact = source.resolve(file, decodeUrl(path)) ?? source.resolve(file, path);
+  // Notion encodes the spaces in a path, so this may be a sentence or a list that only ends in one.
+  return exact ?? (/\s/.test(path) ? null : movedFile(decodeUrl(path), place));
 }
 
 /** In an export of part of a workspace, or without folders, paths still start with the folders that were left out. */
@@ -49,8 +51,8 @@ function fileLink(path: string, place: NotionPlace): string | null {
   const file = namedFile(path, place);
   if (file === null) return null;
   return imageExtension.test(file)
-    ? `![${labelOf(posix.parse(file).name)}](${addressOf(file)})`
-    : `[](${addressOf(file)})`;
+    ? `![${labelOf(posix.parse(file).name)}](${addressOf(file, place.file)})`
+    : `[](${addressOf(file, place.file)})`;
 }
 
 /** A page that was not exported keeps its path, so that the report names it. */
@@ -58,7 +60,7 @@ function relationLink(item: string, place: NotionPlace): string | null {
   const [, title, path] = (item.length > 2 * maxPathLength ? null : relation.exec(item)) ?? [];
   if (title === undefined || path === undefined) return null;
   const file = namedFile(path, place);
-  return `[${labelOf(title)}](${file === null ? `<${path}>` : addressOf(file)})`;
+  return `[${labelOf(title)}](${file === null ? `<${path}>` : addressOf(file, place.file)})`;
 }
 
 const labelOf = (text: string): string => text.replace(/[[\]|\\]/g, ' ');
