@@ -50,6 +50,8 @@ export interface NoteIndexOptions extends TextSources {
 export class NoteIndex {
   readonly #options: NoteIndexOptions;
   readonly #entries = new WeakMap<Text, IndexEntry>();
+  /** The unindexed texts that `withExactTag` has ruled out, by tag. A member without a window may never index them. */
+  readonly #withoutTag = new Map<string, WeakSet<Text>>();
 
   constructor(options: NoteIndexOptions) {
     this.#options = options;
@@ -85,10 +87,14 @@ export class NoteIndex {
   async withExactTag(key: string): Promise<SearchableNote[]> {
     const candidates: SearchableNote[] = [];
     const spelling = new RegExp(key.replace(/\W/g, '.'), 'i');
+    const without = this.#withoutTag.get(key) ?? new WeakSet<Text>();
+    this.#withoutTag.set(key, without);
     await runInSlices(this.#options.clock, localTexts(this.#options).values(), sliceMs, {
       each: (note) => {
-        if (this.#entries.get(note.text)?.tags.includes(key) ?? spelling.test(note.text.toString()))
-          candidates.push(note);
+        const { text } = note;
+        const tags = this.#entries.get(text)?.tags;
+        if (tags?.includes(key) ?? (!without.has(text) && spelling.test(text.toString()))) candidates.push(note);
+        else if (tags === undefined) without.add(text);
       },
     });
     return await this.withTags((tags) => tags.includes(key), candidates);

@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { addDays, dayAt } from '../../../src/api/shared/calendar.ts';
 import { Shell } from '../../cli/support/shell.ts';
-import { startWithNotebook, type Feature } from './trial.ts';
+import type { Laptops } from '../../support/members/harness.ts';
+import type { Inputs } from './inputs.ts';
+import { folderOf, probed, startWithNotebook, timeoutMs, type Feature } from './trial.ts';
 
 const daysInMonth = 30;
 
@@ -40,7 +42,7 @@ export const dayFeatures = {
   },
 
   async 'search-filters'(laptops, inputs) {
-    const { member, count } = await startWithNotebook(laptops, inputs);
+    const { member, count } = await startWithOwnNotes(laptops, inputs);
     const run = async (): Promise<void> => {
       const found = async (text: string): Promise<number | undefined> =>
         (await member.call('search', { text, all: true, operators: true })).hits?.length;
@@ -52,9 +54,16 @@ export const dayFeatures = {
   },
 
   async 'search-cli'(laptops, inputs) {
-    const { member } = await startWithNotebook(laptops, inputs);
+    const { member } = await startWithOwnNotes(laptops, inputs);
     const run = async (): Promise<void> =>
       assert.match(await Shell.of(member).output('search', 'the', 'by:me', 'after:yesterday'), /Note \d/);
     return { members: [member], run };
   },
 } satisfies Record<string, Feature>;
+
+/** The notes of `startWithNotebook` are not Ana's, so this imports them. */
+async function startWithOwnNotes(laptops: Laptops, inputs: Inputs): ReturnType<typeof startWithNotebook> {
+  const member = (await laptops.clusterOf([probed('Ana')]))[0]!;
+  const path = await folderOf(laptops, inputs.shortNotes());
+  return { member, count: (await member.call('notes.import', { path, timeoutMs })).imported.length };
+}
