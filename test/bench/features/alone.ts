@@ -53,7 +53,7 @@ async function startAlone(laptops: Laptops, others: readonly string[]): Promise<
   const members = await laptops.clusterOf(['Ana', ...others].map(probed));
   const [ana, ...rest] = members as [MemberProcess, ...MemberProcess[]];
   await everyoneVotes(members);
-  for (const member of rest) await member.end('SIGTERM');
+  for (const member of rest) await member.end('SIGKILL');
   await ana.until('there is no leader', ({ cluster }) => cluster?.leader === null, timeoutMs);
   return [ana, rest];
 }
