@@ -36,9 +36,9 @@ it('a given value replaces each part’s own default', () => {
 });
 
 it('a shared prefix selects its parts, which run in the declared order', () => {
-  expect(invocationOf('features --parts mirror,import').values['parts']).toEqual([
-    'import-markdown',
-    'import-word',
+  expect(invocationOf('features --parts mirror,export').values['parts']).toEqual([
+    'export-markdown',
+    'export-word',
     'mirror',
   ]);
 });
