@@ -22,6 +22,7 @@ import { preserveNodeKinds } from '../../src/markdown/typing/preserve-node-kinds
 import { keepMarks } from '../../src/markdown/typing/keep-marks.ts';
 import { closeRemarks } from '../../src/markdown/typing/remark-pairs.ts';
 import { typingFilters } from '../../src/markdown/typing/syntax.ts';
+import { keepTypedText } from '../../src/markdown/typing/typed-text.ts';
 import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, skipMarksBeforeDelete, skipRemarkMark } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
@@ -34,6 +35,7 @@ import { cursorInText, edgeKeys } from './marks/cursor.ts';
 import { drops } from './marks/drops.ts';
 import { protectHiddenText } from './marks/hidden-text.ts';
 import { tripleClick } from './marks/line-clicks.ts';
+import { protectInContext } from './paste/plain-text.ts';
 import { backspaceIntoTable, separateTextFromTable } from './tables/table-edges.ts';
 import { tableKeys } from './tables/table-keys.ts';
 import { redoOnce, undoOnce } from './undo-once.ts';
@@ -84,6 +86,8 @@ const rules: Extension = [
   afterTags,
   pairFences,
   keepDetails,
+  keepTypedText,
+  protectInContext,
   keepMarks,
   closeRemarks,
   inputMethods,

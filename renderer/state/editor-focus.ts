@@ -1,5 +1,6 @@
 import type { EditorState } from '@codemirror/state';
 import { firstBlankIn } from '../../src/markdown/templates.ts';
+import { insertPlainText } from '../editor/paste/plain-text.ts';
 import { startOfBody } from '../editor/preview/folded-properties.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import type { OpenNotes } from '../session/open-notes.ts';
@@ -33,7 +34,7 @@ export function focusEditorWhenReady(
         selection: { anchor: Math.min(anchor, view.state.doc.length) },
         scrollIntoView: cursor === 'blank',
       });
-    if (typed !== '') view.dispatch(view.state.replaceSelection(typed), { userEvent: 'input.paste' });
+    if (typed !== '') insertPlainText(view, typed);
     view.focus();
   });
 }

@@ -9,12 +9,12 @@ import { attachmentHost } from '../preview/attachments.ts';
 import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
 import type { Content, Loss, Picture } from '../../../src/markdown/writing/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
-import { insertPasted, insertText } from './insertion.ts';
+import { insertPasted } from './insertion.ts';
 import { PendingInsertion, pendingInsertions } from './pending-insertions.ts';
 import { parseCells, pasteCells } from './pasted-cells.ts';
+import { insertPlainText } from './plain-text.ts';
 import { setProblems } from './problems.ts';
 import { readPassage } from './references/copied-passage.ts';
-import { escapeWindowsPaths } from './windows-paths.ts';
 
 export interface PasteStrings extends Readonly<Record<Loss | 'noteLeft', string>> {
   readonly addingPictures: (number: number, count: number) => string;
@@ -59,7 +59,7 @@ export function pastedContent(words: PasteStrings, notify: (message: string) => 
       const content = html === '' ? 'unformatted' : readClipboardHtml(html);
       if (content === 'unformatted') return pastePlainText(view, text, readPassage(data) !== null);
       if (content === 'too-large') {
-        insertText(view, escapeWindowsPaths(text), 'input.paste');
+        insertPlainText(view, text);
         report(view, ['formatting']);
       } else void pasteContent(view, content, data.getData('text/rtf'));
       return true;
@@ -70,10 +70,9 @@ export function pastedContent(words: PasteStrings, notify: (message: string) => 
 
 /** Returns false to leave the paste to CodeMirror. */
 function pastePlainText(view: EditorView, text: string, isFromNote: boolean): boolean {
-  const markdown = isFromNote ? text : escapeWindowsPaths(text);
-  if (pasteCells(view, () => parseCells(markdown))) return true;
-  if (markdown !== text) insertText(view, markdown, 'input.paste');
-  return markdown !== text;
+  if (isFromNote || text === '') return pasteCells(view, () => parseCells(text));
+  insertPlainText(view, text);
+  return true;
 }
 
 /** Stores an image and returns its URL, or null if the member rejects it. */

@@ -151,10 +151,8 @@ function decorateUnderlined({ name, from, to }: SyntaxNodeRef, preview: Preview)
   });
 }
 
-/** Someone who types one backslash must not see two, so a doubled one is a single character even at the cursor. */
-function decorateEscape(node: SyntaxNodeRef, preview: Preview): undefined {
-  const { from, to } = node;
-  if (preview.doc.sliceString(from + 1, to) !== '\\') return void preview.hideMarks(node);
+/** The typing rules add backslashes that people must not see, so an escaped symbol is a single character even at the cursor. */
+function decorateEscape({ from, to }: SyntaxNodeRef, preview: Preview): undefined {
   preview.hide(from, from + 1);
   preview.skip(from, to);
 }

@@ -75,6 +75,6 @@ function isTypedEscape(transaction: Transaction, at: number): boolean {
   if (edit.text === '|') return true;
   if (/[.)]/.test(edit.text)) return /^\d+$/.test(before);
   const opener = edit.text === ']' ? '[' : edit.text;
-  const escaped = before.replaceAll('\\\\', '').includes(`\\${opener}`);
+  const escaped = before.split(/[\s(]/).some((word) => word.startsWith(`\\${opener}`));
   return /[*_~=`$<>[\]%#&^!{+-]/.test(edit.text) && (/(?:^|[\s(])$/.test(before) || escaped);
 }

@@ -3,9 +3,18 @@ import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../parsed-note.ts';
 import { contentOf, frameAt, editableRangesOf, type Frame } from './frames.ts';
 import { endsWithHardBreak } from './hard-breaks.ts';
-import { asIndentation, continuationOf, isBlank, itemStart, lineMarksAt, type LineMarks } from './line-marks.ts';
+import {
+  asIndentation,
+  continuationOf,
+  isBlank,
+  itemStart,
+  lineMarksAt,
+  nextMarker,
+  type LineMarks,
+} from './line-marks.ts';
 import { clamp, isLiteralAt } from './nodes.ts';
 import { isRemark, isSummary, pairsAround } from './pairs.ts';
+import { asItems, hasSeparateLines } from './pasted-items.ts';
 import { cellsOf } from './table-cells.ts';
 
 export interface Insertion {
@@ -124,7 +133,7 @@ function typedMarker(state: EditorState, marks: LineMarks, at: number, text: str
   return isMarker ? { at, text, replaces: { from: boxFrom - marker.length, to: textFrom } } : null;
 }
 
-/** Adapts pasted text that starts with a heading or list marker. Returns null if it needs no special handling. */
+/** Adapts pasted text that starts with a heading or list marker, or that lands in a list. Returns null if it needs no special handling. */
 function pastedMarker(marks: LineMarks, at: number, text: string): Insertion | null {
   const { line, marker, heading, textFrom } = marks;
   const headingMark = /^#{1,6} /.exec(text)?.[0];
@@ -134,8 +143,12 @@ function pastedMarker(marks: LineMarks, at: number, text: string): Insertion | n
   if (headingMark !== undefined && heading !== '' && isAtStart && !isWholeLines) {
     return headingIntoHeading(marks, text.slice(headingMark.length));
   }
-  if ((isItem || headingMark !== undefined) && isAtStart && at < line.to && isWholeLines)
-    return linesAbove(marks, text);
+  const becomesItems = !isItem && marker !== '' && heading === '' && text.includes('\n') && hasSeparateLines(text);
+  if ((isItem || becomesItems || headingMark !== undefined) && isAtStart && at < line.to && isWholeLines) {
+    const continuesList = marker !== '' && headingMark === undefined;
+    return linesAbove(marks, continuesList ? `${asItems(atMargin(text), marker, marks.box)}\n` : text);
+  }
+  if (becomesItems) return linesIntoItem(marks, at, text);
   if (!isItem) return null;
   if (at > textFrom || heading !== '') return itemsBelow(marks, at, text);
   return marker === '' ? null : itemsIntoItem(marks, at, text);
@@ -166,23 +179,37 @@ function linesAbove({ line, outer }: LineMarks, text: string): Insertion {
  *     '- a‸' Paste:"- b" → '- a⏎- b‸'
  *     'a ‸' Paste:"- b" → 'a - b‸'
  */
-function itemsBelow({ outer, marker }: LineMarks, at: number, text: string): Insertion | null {
+function itemsBelow({ outer, marker, box }: LineMarks, at: number, text: string): Insertion | null {
   if (marker === '' && !hasSeveralLines(text)) return null;
   const indentation = asIndentation(outer);
-  return { at, text: `\n${indentation}${indented(atMargin(text), indentation)}` };
+  const items = marker === '' ? atMargin(text) : asItems(atMargin(text), nextMarker(marker), box);
+  return { at, text: `\n${indentation}${indented(items, indentation)}` };
 }
 
 /**
- * At the start of an item, a single pasted item takes the marker of that item. Several items bring their own.
+ * The first line goes into the item, and each further line starts a new one.
+ *
+ *     '> 1. a‸' Paste:"b⏎c" → '> 1. ab⏎> 2. c‸'
+ *     '- ‸c' Paste:"a⏎b⏎" → '- a⏎- b⏎‸- c'
+ */
+function linesIntoItem({ outer, marker, box }: LineMarks, at: number, text: string): Insertion {
+  const items = asItems(text, marker, box);
+  const first = text.slice(0, text.indexOf('\n'));
+  return { at, text: first + indented(items.replace(/.*/, ''), asIndentation(outer)) };
+}
+
+/**
+ * At the start of an item, the first pasted item takes its place.
  *
  *     '1. ‸' Paste:"- a" → '1. a‸'
- *     '1. ‸' Paste:"- a⏎- b" → '- a⏎- b‸'
+ *     '1. ‸' Paste:"- a⏎- b" → '1. a⏎2. b‸'
  */
 function itemsIntoItem({ line, outer, marker, box, textFrom }: LineMarks, at: number, text: string): Insertion {
-  const [start = '', ownMarker = '', ownBox] = itemStart.exec(text) ?? [];
-  const rest = indented(atMargin(text).slice(start.trimStart().length), asIndentation(outer));
+  const [, , ownBox] = itemStart.exec(text) ?? [];
+  const items = asItems(atMargin(text), marker, box);
+  const rest = indented(items.replace(itemStart, ''), asIndentation(outer));
   const replaces = { from: line.from + outer.length, to: textFrom };
-  return { at, text: (hasSeveralLines(text) ? ownMarker : marker) + (ownBox ?? box) + rest, replaces };
+  return { at, text: marker + (ownBox ?? box) + rest, replaces };
 }
 
 const hasSeveralLines = (text: string): boolean => text.trimEnd().includes('\n');

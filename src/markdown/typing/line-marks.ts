@@ -95,8 +95,10 @@ export const continuationOf = ({ outer, marker }: LineMarks): string => asIndent
 
 /** The prefix for the next list item. */
 export function nextItemOf({ outer, marker, box }: LineMarks): string {
-  return asIndentation(outer) + marker.replace(/^\d+/, (number) => String(Number(number) + 1)) + (box && '[ ] ');
+  return asIndentation(outer) + nextMarker(marker) + (box && '[ ] ');
 }
+
+export const nextMarker = (marker: string): string => marker.replace(/^\d+/, (number) => String(Number(number) + 1));
 
 /** A blank line within the same quotes. */
 export const blankLineOf = ({ outer }: LineMarks): string => asIndentation(outer).trimEnd();

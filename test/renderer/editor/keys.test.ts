@@ -144,7 +144,7 @@ describe('deleting', () => {
 describe('an underlined heading', () => {
   check([
     ['keeps its underline intact', 'a\n===‸', '"b"', 'a\n===\nb‸'],
-    ['can be typed', '‸', '"a" Enter "---" Enter "b"', 'a\n---\nb‸'],
+    ['is not made by typing a rule below text', '‸', '"a" Enter "---" Enter "b"', 'a\n\n---\nb‸'],
     ['has its whole underline deleted at once', 'a‸\n===', 'Delete', 'a‸\n'],
     ['loses its underline along with its last character', 'a‸\n===\nb', 'Backspace', '‸\nb'],
     ['keeps the checkbox of a task that it is joined to', '- [ ] a‸\n\n  b‸c\n  ===', 'Delete', '- [ ] a‸c'],

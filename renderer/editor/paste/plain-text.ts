@@ -1,0 +1,96 @@
+/** Plain text from another app may be Markdown, but whatever only happens to look like it must stay as it was written. */
+import { ChangeSet, EditorState, StateEffect, Text } from '@codemirror/state';
+import type { Extension, Transaction } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { backslashAt, isDay, maxRounds, protectionsOf } from '../../../src/markdown/typing/accidental-marks.ts';
+import type { Arrival, Protection } from '../../../src/markdown/typing/accidental-marks.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { contains, isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import type { InsertionTarget } from './insertion-target.ts';
+import { parseCells, pasteCells } from './pasted-cells.ts';
+import { escapeWindowsPaths } from './windows-paths.ts';
+
+/** A heading after a blank line, a fence, a link with an address or a table. */
+const signOfMarkdown = /(?:^|\n\n)#{1,6} .+\n\r?\n|^(?:```|#{2,6} |\|? ?:?-{3,}:? ?\|)|\]\(\w+:/m;
+
+const pastedAs = StateEffect.define<Arrival['type']>();
+
+export function insertPlainText(target: InsertionTarget, text: string): void {
+  const { state } = target;
+  const { from } = state.selection.main;
+  const type = signOfMarkdown.test(text) ? 'markdown' : 'pasted';
+  const lines = text.replace(/\r\n?/g, '\n');
+  const markdown = isLiteralAt(state, from)
+    ? lines
+    : protect(escapeWindowsPaths(lines), type, lineMarksAt(state, from).marker);
+  if (pasteCells(target, () => parseCells(markdown))) return;
+  target.dispatch(state.replaceSelection(markdown), {
+    effects: pastedAs.of(type),
+    userEvent: 'input.paste',
+    scrollIntoView: true,
+  });
+}
+
+/** `marker` is that of the item in which the text lands, if any. */
+function protect(text: string, type: Arrival['type'], marker: string): string {
+  const note = ParsedNote.of(text);
+  const first = [...(type === 'pasted' ? visibleBackslashes(note) : []), ...numbersOutOfTurn(note, marker)];
+  let doc = ChangeSet.of(first, text.length).apply(Text.of(text.split('\n')));
+  for (let round = 0; round < maxRounds; round += 1) {
+    const current = doc.length === text.length ? note : ParsedNote.of(doc.toString());
+    const protections = protectionsOf(current, { range: { from: 0, to: doc.length }, isNew: () => true, type });
+    if (protections.length === 0) break;
+    doc = ChangeSet.of(protections, doc.length).apply(doc);
+  }
+  return doc.toString();
+}
+
+/** Matches the escapes that an author of Markdown has a reason to write, at the end of a text. */
+const neededEscape = /(?:\\[*_`[\]<>$~|%{\\]|(?:^|\s)\\[#+!&=^-]|^[\s>*+-]*\d+\\[.)]|[^ ]\\)$/;
+
+/** Doubles the backslashes in `find -exec rm {} \;`, and the one that continues a shell line. */
+function visibleBackslashes(note: ParsedNote): Protection[] {
+  const found: Protection[] = [];
+  note.visitTouching(note.tree.topNode, ({ name, from, to }) => {
+    if (name !== 'Escape' && name !== 'HardBreak') return;
+    const line =
+      note
+        .slice(from - 20, to)
+        .split('\n')
+        .at(-1) ?? '';
+    if (!neededEscape.test(line)) found.push(backslashAt(from));
+  });
+  return found;
+}
+
+/** In a list, pasted items take its markers. Numbers that say more than the order of the items stay, as text. */
+function numbersOutOfTurn(note: ParsedNote, marker: string): Protection[] {
+  const list = note.tree.topNode.firstChild?.firstChild;
+  if (marker === '' || list?.name !== 'OrderedList') return [];
+  const marks = list.getChildren('ListItem').flatMap((item) => item.getChild('ListMark') ?? []);
+  const first = Number.parseInt(note.textOf(marks[0] ?? list));
+  const isInTurn = [1, Number.parseInt(marker), Number.parseInt(marker) + 1].includes(first);
+  return isInTurn && !marks.some((mark) => isDay(mark, note)) ? [] : marks.map(({ to }) => backslashAt(to - 1));
+}
+
+/** Pasted text can also combine with what is around it, such as a star in the same paragraph or a list above. */
+export const protectInContext: Extension = EditorState.transactionFilter.of((transaction) => {
+  const type = transaction.effects.find((effect) => effect.is(pastedAs))?.value;
+  const range = type === undefined ? null : insertedRange(transaction);
+  if (type === undefined || range === null) return transaction;
+  const { startState, state } = transaction;
+  const isInItem = lineMarksAt(startState, startState.selection.main.from).marker !== '';
+  const isNew = ({ name, from, to }: SyntaxNode): boolean =>
+    !(isInItem && name === 'ListMark') && [from, to - 1].some((at) => contains(range, { from: at, to: at + 1 }));
+  const changes = protectionsOf(parsedNoteOf(state), { range, isNew, type });
+  return changes.length === 0 ? transaction : [transaction, { changes, sequential: true }];
+});
+
+/** Returns the longest inserted range. Any others are marks that the typing rules have added. */
+function insertedRange({ changes }: Transaction): SourceRange | null {
+  const ranges: SourceRange[] = [];
+  changes.iterChangedRanges((_fromA, _toA, from, to) => ranges.push({ from, to }));
+  return ranges.sort((one, other) => other.to - other.from - (one.to - one.from))[0] ?? null;
+}
