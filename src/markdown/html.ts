@@ -26,6 +26,7 @@ import {
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
 import { diagramSourceOf } from './diagrams.ts';
+import { keepSpaces, showsIndentation, startOfIndentation } from './kept-spaces.ts';
 import { linkAnchorsOf, type LinkAnchor } from './places.ts';
 import { VisibleText } from './visible-text.ts';
 import { columnsOf, type TableColumn } from './table-columns.ts';
@@ -150,6 +151,8 @@ class HtmlWriter {
   /** Avoids recursion, because malicious text can be deeply nested. */
   write(): string {
     let html = '';
+    /** Whether the current block shows the spaces before its lines. */
+    let indents = false;
     /** The source position up to which text has been written, or null between blocks. */
     let written: number | null = null;
     let isAfterDetails = false;
@@ -157,7 +160,8 @@ class HtmlWriter {
       if (written === null || to <= written) return;
       const whole = this.#shown.textOf({ from: written, to });
       const text = isAfterDetails ? whole.trimStart() : whole;
-      html += escapeHtml(isEnd ? text.trimEnd() : text).replaceAll('\n', '<br>\n');
+      const startsLine = /^\n?$/.test(this.#note.slice(written - 1, written));
+      html += keepSpaces(escapeHtml(isEnd ? text.trimEnd() : text), indents, startsLine).replaceAll('\n', '<br>\n');
       written = to;
       isAfterDetails = false;
     };
@@ -177,7 +181,9 @@ class HtmlWriter {
         html += direction === undefined ? markup[0] : withDirection(markup[0], direction);
         this.#open.push(markup[1], direction);
         // Between blocks, there are only marks and whitespace.
-        if (place === 'text') written = from;
+        if (place !== 'text') return true;
+        indents = showsIndentation(node);
+        written = indents ? startOfIndentation(node, this.#note) : from;
         return true;
       },
       leave: ({ name, to }) => {

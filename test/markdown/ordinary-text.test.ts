@@ -24,6 +24,17 @@ describe('Text between dollar signs', () => {
   });
 });
 
+describe('An exported page keeps the spaces that the editor shows', () => {
+  it.each([
+    ['  Dear Bo,\n a   b\n\tc\td', '<p>[  ]Dear Bo,<br>[ ]a[   ]b<br>[\t]c[\t]d</p>'],
+    ['a  \n*b* `c  d`', '<p>a  <br><em>b</em> <code>c[  ]d</code></p>'],
+    ['- a  b\n  c', '<ul><li>a[  ]b<br>  c</li></ul>'],
+    ['  %%a%%', ''],
+  ])('in %j', (text, html) => {
+    expect(htmlOf(text).replace(/<span style="white-space: pre-wrap">(\s+)<\/span>/g, '[$1]')).toBe(html);
+  });
+});
+
 describe('HTML in a note', () => {
   it.each([
     ['<kbd>Ctrl</kbd>+<KBD>C</KBD>', '<kbd>Ctrl</kbd>+<kbd>C</kbd>', 'Ctrl+C'],

@@ -3,7 +3,7 @@
  * the symbols in sizes, keys, paths and shell lines are inside one. `keep-marks.ts` explains the examples.
  */
 import type { SyntaxNode } from '@lezer/common';
-import { nameOf } from '../node-kinds.ts';
+import { kindOf, nameOf } from '../node-kinds.ts';
 import type { ParsedNote, SourceRange } from '../parsed-note.ts';
 
 /** Only scripts with spaces between words show whether a mark is inside one. */
@@ -54,11 +54,13 @@ function accidentalStyleMarks(node: SyntaxNode, note: ParsedNote, isMarkdown: bo
   const around = surroundingsOf(node, note, { from: open.from, to: close.to }, { from: open.to, to: close.from });
   const isDouble = open.to - open.from > 1;
   const isName = note.textOf(open) === '__' && specialNames.test(around.text);
-  if (isName) return [open, close].flatMap(positionsIn);
-  if (isWrongOpening(around, isDouble || isMarkdown))
-    return (/^\S/.test(around.after) ? [open, close] : [open]).flatMap(positionsIn);
+  const isOpeningWrong = isWrongOpening(around, isDouble || isMarkdown);
   const isBeforeExtension = /^\.[a-z\d]/.test(around.after) && note.textOf(close) !== '**';
-  return isBeforeExtension || (!isDouble && isWrongClosing(around)) ? positionsIn(close) : [];
+  if (!isName && !isOpeningWrong && !isBeforeExtension && (isDouble || !isWrongClosing(around))) return [];
+  // Within other formatting, a mark that is left over would pair up with the outer ones.
+  const isNested = kindOf(node.parent ?? node).place === 'inline';
+  if (isName || isNested || (isOpeningWrong && /^\S/.test(around.after))) return [open, close].flatMap(positionsIn);
+  return positionsIn(isOpeningWrong ? open : close);
 }
 
 /** Names from Python and JavaScript that look exactly like bold words. */

@@ -18,24 +18,40 @@ import { editOf, isEvent } from './key-edit.ts';
 import { continuesWord, isParsed, nodeAround } from './nodes.ts';
 import { Rewrite } from './rewrite.ts';
 import { parsedNoteOf } from './syntax.ts';
-import { typingState } from './typing-state.ts';
+import { isJustTyped, typingState } from './typing-state.ts';
 
-/** Holds distances from the cursor, because the rules may run on a copy of the note without its comments. */
-const setProvisional = StateEffect.define<readonly number[]>();
+/** What further typing may still change. All of it becomes permanent when the cursor moves. */
+interface Provisional {
+  /** The positions of the added backslashes. */
+  readonly escapes: readonly number[];
+  /** The positions of the last characters of newly typed pairs, which the text after them can show to be accidental. */
+  readonly closings: readonly number[];
+}
 
-/** The positions of the backslashes that further typing may remove. They become permanent when the cursor moves. */
-const provisionalEscapes = StateField.define<readonly number[]>({
-  create: () => [],
+const nothing: Provisional = { escapes: [], closings: [] };
+
+/** Holds positions relative to the cursor, because the rules may run on a copy of the note without its comments. */
+const setProvisional = StateEffect.define<Provisional>();
+
+const mapped = ({ escapes, closings }: Provisional, map: (positions: readonly number[]) => number[]): Provisional => ({
+  escapes: map(escapes),
+  closings: map(closings),
+});
+
+const provisionalField = StateField.define<Provisional>({
+  create: () => nothing,
   update(before, transaction) {
-    const { changes, effects, newDoc, newSelection, selection } = transaction;
-    const { head } = newSelection.main;
-    const distances = effects.find((effect) => effect.is(setProvisional))?.value;
+    const { changes, effects, newSelection, selection } = transaction;
+    const relative = effects.find((effect) => effect.is(setProvisional))?.value;
+    if (relative !== undefined) return mapped(relative, (all) => all.map((at) => at + newSelection.main.head));
     const isTyping = ['input.type', 'input.room', 'delete.backward'].some((event) => transaction.isUserEvent(event));
     const hasMoved = selection !== undefined && !isTyping && transaction.annotation(Transaction.remote) !== true;
-    const positions = distances?.map((distance) => head - distance) ?? (hasMoved ? [] : mapEscapes(before, changes));
-    return positions.filter((at) => at >= 0 && newDoc.sliceString(at, at + 1) === '\\');
+    return hasMoved ? nothing : mapped(before, (all) => mapEscapes(all, changes));
   },
 });
+
+const escapesIn = (state: EditorState): number[] =>
+  state.field(provisionalField).escapes.filter((at) => at >= 0 && state.sliceDoc(at, at + 1) === '\\');
 
 const filter = EditorState.transactionFilter.of((transaction) => {
   if (!transaction.docChanged) return transaction;
@@ -50,27 +66,33 @@ function protectTyped(transaction: Transaction): TransactionSpec | null {
   if (continuesWord(transaction) || isFormatting || editOf(transaction)?.text.includes('\n') === true) return null;
   const typed = transaction.state;
   const rewrite = new Rewrite(typed, []);
-  const provisional = typed.field(provisionalEscapes);
+  const provisional = escapesIn(typed);
   // The text after a number can no longer change its meaning.
   const settled = provisional.filter((at) => at + 3 < rewrite.cursor && /^[.)] /.test(typed.sliceDoc(at + 1, at + 3)));
   rewrite.escapes = settled;
   rewrite.change(provisional.filter((at) => !settled.includes(at)).map((from) => ({ from, to: from + 1 })));
+  let closings: number[] = [];
   for (let round = 0; round < maxRounds; round += 1) {
     const steps = rewrite.changes;
     const state = steps.empty ? typed : typed.update({ changes: steps, filter: false }).state;
     const range = state.doc.lineAt(rewrite.cursor);
     if (!isParsed(state, range.to)) return null;
     const back = changes.composeDesc(steps).invertedDesc;
-    const isNew = (node: SyntaxNode): boolean => isBeingTyped(node, startState, back);
+    closings = [];
+    const isNew = (node: SyntaxNode): boolean => {
+      const isTyped = isBeingTyped(node, startState, back);
+      if (isTyped && kindOf(node).place === 'inline' && node.to + 1 >= rewrite.cursor) closings.push(node.to - 1);
+      return isTyped;
+    };
     const protections = protectionsOf(parsedNoteOf(state), { range, isNew, type: 'typed' });
     if (protections.length === 0) break;
     const added = rewrite.change(protections);
     const escapes = protections.filter(({ from, insert }) => insert === '\\' && from >= range.from);
     rewrite.escapes = [...rewrite.escapes, ...escapes.map(({ from }) => added.mapPos(from, -1))];
   }
-  if (rewrite.changes.empty) return null;
-  const effects = setProvisional.of(rewrite.escapes.map((at) => rewrite.cursor - at));
-  return { changes: rewrite.changes, effects, sequential: true };
+  if (rewrite.changes.empty && closings.length === 0) return null;
+  const relative = mapped({ escapes: rewrite.escapes, closings }, (all) => all.map((at) => at - rewrite.cursor));
+  return { changes: rewrite.changes, effects: setProvisional.of(relative), sequential: true };
 }
 
 /** Whether the keystroke has created a node, or continues the typing that did. `back` maps positions to the `start` state. */
@@ -78,9 +100,8 @@ function isBeingTyped(node: SyntaxNode, start: EditorState, back: ChangeDesc): b
   const from = back.mapPos(node.from, 1);
   const earlier = nodeAround(start, from, 1, [nameOf(node)]);
   if (earlier?.from !== from) return true;
-  const { typed } = start.field(typingState);
-  const distance = start.selection.main.head - earlier.to;
-  return distance >= 0 && distance < (kindOf(node).place === 'mark' ? Math.min(1, typed) : typed);
+  if (kindOf(node).place === 'mark') return isJustTyped(start, earlier.to);
+  return start.field(provisionalField).closings.includes(earlier.to - 1);
 }
 
 /**
@@ -93,7 +114,7 @@ function isBeingTyped(node: SyntaxNode, start: EditorState, back: ChangeDesc): b
 function followUp(transaction: Transaction): TransactionSpec | null {
   const { startState: state } = transaction;
   const { head } = state.selection.main;
-  const at = state.field(provisionalEscapes).find((each) => /^(?:.|-{3,})$/.test(state.sliceDoc(each + 1, head)));
+  const at = escapesIn(state).find((each) => /^(?:.|-{3,})$/.test(state.sliceDoc(each + 1, head)));
   if (at === undefined) return null;
   const edit = editOf(transaction);
   const backslash = { from: at, to: at + 1 };
@@ -104,4 +125,4 @@ function followUp(transaction: Transaction): TransactionSpec | null {
 }
 
 /** Only for people's own typing. The words of a suggestion are Markdown already when it is accepted. */
-export const keepTypedText: Extension = [provisionalEscapes, filter];
+export const keepTypedText: Extension = [provisionalField, filter];
