@@ -2,29 +2,29 @@
 import { ChangeSet, EditorState, StateEffect, Text } from '@codemirror/state';
 import type { Extension, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import { kindOf } from '../../../src/markdown/node-kinds.ts';
 import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { backslashAt, isDay, maxRounds, protectionsOf } from '../../../src/markdown/typing/accidental-marks.ts';
 import type { Arrival, Protection } from '../../../src/markdown/typing/accidental-marks.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
+import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 import { parseCells, pasteCells } from './pasted-cells.ts';
 import { escapeWindowsPaths } from './windows-paths.ts';
 
-/** A heading after a blank line, a fence, a link with an address or a table. */
-const signOfMarkdown = /(?:^|\n\n)#{1,6} .+\n\r?\n|^(?:```|#{2,6} |\|? ?:?-{3,}:? ?\|)|\]\(\w+:/m;
+/** A heading (unlike a shell comment, before a blank line), a fence, a table, or a link with an address. */
+const signOfMarkdown = /(?:^|\n\n)#{1,6} .+\n\n|^(?:```|#{2,6} |\|? ?:?-{3,}:? ?\|)|\]\(\w+:/m;
 
 const pastedAs = StateEffect.define<Arrival['type']>();
 
 export function insertPlainText(target: InsertionTarget, text: string): void {
   const { state } = target;
   const { from } = state.selection.main;
-  const type = signOfMarkdown.test(text) ? 'markdown' : 'pasted';
   const lines = text.replace(/\r\n?/g, '\n');
-  const markdown = isLiteralAt(state, from)
-    ? lines
-    : protect(escapeWindowsPaths(lines), type, lineMarksAt(state, from).marker);
+  const type = signOfMarkdown.test(lines) ? 'markdown' : 'pasted';
+  const markdown = isLiteralAt(state, from) ? lines : protect(escapeWindowsPaths(lines), type, state);
   if (pasteCells(target, () => parseCells(markdown))) return;
   target.dispatch(state.replaceSelection(markdown), {
     effects: pastedAs.of(type),
@@ -33,18 +33,30 @@ export function insertPlainText(target: InsertionTarget, text: string): void {
   });
 }
 
-/** `marker` is that of the item in which the text lands, if any. */
-function protect(text: string, type: Arrival['type'], marker: string): string {
-  const note = ParsedNote.of(text);
-  const first = [...(type === 'pasted' ? visibleBackslashes(note) : []), ...numbersOutOfTurn(note, marker)];
-  let doc = ChangeSet.of(first, text.length).apply(Text.of(text.split('\n')));
-  for (let round = 0; round < maxRounds; round += 1) {
-    const current = doc.length === text.length ? note : ParsedNote.of(doc.toString());
-    const protections = protectionsOf(current, { range: { from: 0, to: doc.length }, isNew: () => true, type });
-    if (protections.length === 0) break;
+/** Escapes the text before it is inserted at the selection, so that the typing rules see only the formatting that it really has. */
+function protect(text: string, type: Arrival['type'], state: EditorState): string {
+  const { from } = state.selection.main;
+  let doc = Text.of(text.split('\n'));
+  let note = ParsedNote.of(text);
+  const insert = (protections: readonly Protection[]): boolean => {
+    if (protections.length === 0) return false;
     doc = ChangeSet.of(protections, doc.length).apply(doc);
-  }
+    note = ParsedNote.of(doc.toString());
+    return true;
+  };
+  if (type === 'pasted') insert(visibleBackslashes(note));
+  insert(numbersOutOfTurn(note, lineMarksAt(state, from).marker));
+  for (let round = 0; round < maxRounds; round += 1)
+    if (!insert(protectionsOf(note, { range: note.tree.topNode, isNew: () => true, type }))) break;
+  if (pairsAround(state, from).some(({ open }) => open.startsWith('*'))) insert(looseStars(note));
   return doc.toString();
+}
+
+/** These would pair up with the marks of the bold or italic text that they land in. */
+function looseStars(note: ParsedNote): Protection[] {
+  const stars = note.textOf(note.tree.topNode).matchAll(/(?<!\s)\*|\*(?!\s)/g);
+  const isText = (at: number): boolean => kindOf(note.tree.resolveInner(at, 1)).place === 'text';
+  return [...stars].flatMap(({ index }) => (isText(index) ? backslashAt(index) : []));
 }
 
 /** Matches the escapes that an author of Markdown has a reason to write, at the end of a text. */

@@ -79,10 +79,12 @@ function protectNumbers(marks: readonly SyntaxNode[], note: ParsedNote, { type }
   const isShownAsWritten = marks.every((mark, index) => numberOf(mark) === `${Number(numberOf(head)) + start + index}`);
   const next = start === 0 ? all[marks.length] : undefined;
   const shiftsList = next !== undefined && ![0, marks.length].includes(Number(numberOf(next)) - Number(numberOf(head)));
-  // Authors of Markdown often number every item 1.
-  const isUnnumbered =
-    type !== 'typed' && start === 0 && marks.every((mark) => /^[01]$/.test(numberOf(mark)) && !isDay(mark, note));
-  if ((isShownAsWritten || isUnnumbered) && !shiftsList) return [];
+  // Authors of Markdown often number every item 1, or carelessly. Items with blocks in them would also fall apart as text.
+  const isUnnumbered = marks.every((mark) => /^[01]$/.test(numberOf(mark)));
+  const hasBlocks = marks.some(({ nextSibling }) => nextSibling?.nextSibling?.type.is('Block') === true);
+  const isMarkdownList = type !== 'typed' && (hasBlocks || (isUnnumbered && start === 0));
+  if (isMarkdownList && !marks.some((mark) => isDay(mark, note))) return [];
+  if (isShownAsWritten && !shiftsList) return [];
   const escape = ({ to }: SourceRange): Protection => backslashAt(to - 1);
   // Without a space, the number may yet continue, as in `21.5`.
   if (start === 0 || note.slice(first.to, first.to + 1) !== ' ') return marks.map(escape);

@@ -59,7 +59,8 @@ function accidentalStyleMarks(node: SyntaxNode, note: ParsedNote, isMarkdown: bo
   if (!isName && !isOpeningWrong && !isBeforeExtension && (isDouble || !isWrongClosing(around))) return [];
   // Within other formatting, a mark that is left over would pair up with the outer ones.
   const isNested = kindOf(node.parent ?? node).place === 'inline';
-  if (isName || isNested || (isOpeningWrong && /^\S/.test(around.after))) return [open, close].flatMap(positionsIn);
+  const needsBoth = isName || isNested || (isOpeningWrong ? /^\S/.test(around.after) : isBeforeExtension);
+  if (needsBoth) return [open, close].flatMap(positionsIn);
   return positionsIn(isOpeningWrong ? open : close);
 }
 

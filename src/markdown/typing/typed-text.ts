@@ -17,7 +17,7 @@ import { mapEscapes } from './added-escapes.ts';
 import { editOf, isEvent } from './key-edit.ts';
 import { continuesWord, isParsed, nodeAround } from './nodes.ts';
 import { Rewrite } from './rewrite.ts';
-import { parsedNoteOf } from './syntax.ts';
+import { parsedNoteOf, syntaxTree } from './syntax.ts';
 import { isJustTyped, typingState } from './typing-state.ts';
 
 /** What further typing may still change. All of it becomes permanent when the cursor moves. */
@@ -84,7 +84,9 @@ function protectTyped(transaction: Transaction): TransactionSpec | null {
       if (isTyped && kindOf(node).place === 'inline' && node.to + 1 >= rewrite.cursor) closings.push(node.to - 1);
       return isTyped;
     };
-    const protections = protectionsOf(parsedNoteOf(state), { range, isNew, type: 'typed' });
+    const protections = protectionsOf(parsedNoteOf(state), { range, isNew, type: 'typed' }).filter(
+      ({ from }) => !isMarkOfOldStyle(from, startState, back),
+    );
     if (protections.length === 0) break;
     const added = rewrite.change(protections);
     const escapes = protections.filter(({ from, insert }) => insert === '\\' && from >= range.from);
@@ -102,6 +104,14 @@ function isBeingTyped(node: SyntaxNode, start: EditorState, back: ChangeDesc): b
   if (earlier?.from !== from) return true;
   if (kindOf(node).place === 'mark') return isJustTyped(start, earlier.to);
   return start.field(provisionalField).closings.includes(earlier.to - 1);
+}
+
+/** A stray star can take its partner from the bold text around it, which must keep that mark. */
+function isMarkOfOldStyle(at: number, start: EditorState, back: ChangeDesc): boolean {
+  const from = back.mapPos(at, 1);
+  const { name, parent } = syntaxTree(start).resolveInner(from, 1);
+  if (name !== 'EmphasisMark' || parent === null || back.mapPos(at + 1, -1) <= from) return false;
+  return !start.field(provisionalField).closings.includes(parent.to - 1);
 }
 
 /**

@@ -63,6 +63,21 @@ it('a typed path is shown as it was typed, even at the cursor', async () => {
   await app.untilText(String.raw`See \\\nas\\_old`);
 });
 
+it('a typed size and a pasted key are drawn character by character, even at the cursor', async () => {
+  await openNote('Sizes', 'Tent');
+  await app.get('editor').press('ControlOrMeta+End');
+  await app.page.keyboard.type(' 2m*3m*');
+  expect(await app.shownText()).toBe('Tent 2m*3m*');
+  await app.page.evaluate(`{
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', '4m k7*7x9*42');
+    document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }`);
+  expect(await app.shownText()).toBe('Tent 2m*3m*4m k7*7x9*42');
+  const ligatures = 'getComputedStyle(document.querySelector(".cm-line")).fontVariantLigatures';
+  expect(await app.page.evaluate(ligatures)).toBe('no-contextual');
+});
+
 it('every row of a Hebrew table starts on the right, even one with no Hebrew in it', async () => {
   await openNote('Hebrew', 'ציוד\n\n| שם | כמות |\n|-|-|\n| rope | 2 |\n');
   const [head, row] = [app.page.getByRole('columnheader'), app.page.getByRole('cell')];

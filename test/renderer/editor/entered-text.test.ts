@@ -6,6 +6,7 @@ import { insertPlainText } from '../../../renderer/editor/paste/plain-text.ts';
 import type { Content } from '../../../src/markdown/writing/content.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
+import { SuggestingEditor } from './support/suggesting.ts';
 
 freezeTime();
 
@@ -82,6 +83,12 @@ describe('symbols within words', () => {
     expect(Keyboard.at('‸').press('"2m*3m*4m **a** *b* $c$"').text).toBe('2m\\*3m\\*4m **a** *b* $c$‸');
   });
 
+  it('stay in a suggestion, whereas suggested italics remain italics', () => {
+    const typed = new SuggestingEditor('Tent‸ here').press('" 2m*3m*"').pause().press('"4m"');
+    expect(editorText(typed.textAfter('accept'))).toBe('Tent 2m*3m*4m here');
+    expect(new SuggestingEditor('un‸believ‸able').press('Mod-i').textAfter('accept')).toBe('un*believ*able');
+  });
+
   it('keep their meaning in stored text', () => {
     expect(Keyboard.at('k7*Tent*42 ‸\n\n1. a\n7. b').press('"is *it*."').text).toBe(
       'k7*Tent*42 is *it*.‸\n\n1. a\n7. b',
@@ -130,6 +137,7 @@ describe('deliberate formatting', () => {
 
   it.each([
     '1. a\n1. b\n1. c',
+    '1. a\n\n    ```\n    b\n    ```\n3. c',
     '4. a\n5. b\n   1. c\n   2. d',
     'Title\n=====\n\nPart\n----\n\nText',
     '# Plan\n\nun*believ*able\\! Mail <bo@example.org> \\\nnow',

@@ -27,6 +27,7 @@ const places: readonly Place[] = [
   ['Use ‸ today', 'Use ‸ today'],
   ['Some *slanted* and **bold** text: ‸', 'Some slanted and bold text: ‸'],
   ['**Use ‸ today**', 'Use ‸ today'],
+  ['*Use ‸ today*', 'Use ‸ today'],
   ['- Rope\n- ‸', '•Rope\n•‸', '• Rope\n• ‸'],
   ['- [ ] Rope\n- [ ] Note ‸', 'Rope\nNote ‸', '☐ Rope\n☐ Note ‸'],
   ['1. Pack\n2. Use ‸\n3. Drive', '1. Pack\n2. Use ‸\n3. Drive'],
