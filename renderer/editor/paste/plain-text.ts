@@ -7,7 +7,7 @@ import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.
 import { backslashAt, isDay, maxRounds, protectionsOf } from '../../../src/markdown/typing/accidental-marks.ts';
 import type { Arrival, Protection } from '../../../src/markdown/typing/accidental-marks.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
-import { contains, isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
+import { contains, isLiteralAt, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import type { InsertionTarget } from './insertion-target.ts';
@@ -24,13 +24,23 @@ export function insertPlainText(target: InsertionTarget, text: string): void {
   const { from } = state.selection.main;
   const lines = text.replace(/\r\n?/g, '\n');
   const type = signOfMarkdown.test(lines) ? 'markdown' : 'pasted';
-  const markdown = isLiteralAt(state, from) ? lines : protect(escapeWindowsPaths(lines), type, state);
+  const isSource = isLiteralAt(state, from) || continuesSource(state, lines);
+  const markdown = isSource ? lines : protect(escapeWindowsPaths(lines), type, state);
   if (pasteCells(target, () => parseCells(markdown))) return;
   target.dispatch(state.replaceSelection(markdown), {
-    effects: pastedAs.of(type),
+    effects: isSource ? [] : pastedAs.of(type),
     userEvent: 'input.paste',
     scrollIntoView: true,
   });
+}
+
+/** Whether the text extends an address, or follows the opening mark of code, a formula or a link that is yet to be closed. */
+function continuesSource(state: EditorState, text: string): boolean {
+  const { from } = state.selection.main;
+  if (text.includes('\n')) return false;
+  if (nodeAround(state, from, -1, ['URL']) !== null) return !/\s/.test(text);
+  const isAfterMark = /`$|(?<!\S)\$+$|\]\($|\[\[$/.test(state.sliceDoc(Math.max(0, from - 4), from));
+  return isAfterMark && nodeAround(state, from, -1, ['InlineCode', 'Escape']) === null;
 }
 
 /** Escapes the text before it is inserted at the selection, so that the typing rules see only the formatting that it really has. */

@@ -110,8 +110,9 @@ function protectUnderline(mark: SyntaxNode, note: ParsedNote, arrival: Arrival):
   const { parent } = mark;
   if (parent === null || !isOneOf(parent.name, underlinedHeadings)) return [];
   if (arrival.type === 'typed' || mark.to - mark.from < 3) return [backslashAt(mark.from)];
-  const text = note.slice(parent.from, mark.from).replace(/[\s>]+$/, '');
-  if (parent.from >= arrival.range.from && !/\n|[.,;:!。，！]$/.test(text)) return [];
+  const [title = '', , thirdLine] = note.slice(parent.from, mark.from).split('\n', 3);
+  const isTitle = thirdLine === undefined && !/[.,;:!。，！]$/.test(title.trimEnd());
+  if (isTitle && parent.from >= arrival.range.from) return [];
   return note.textOf(mark).startsWith('-') ? blankLineAbove(mark, note) : [backslashAt(mark.from)];
 }
 

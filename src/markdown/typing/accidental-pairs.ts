@@ -116,7 +116,7 @@ function isPlainBracket(name: string, { before, text }: Surroundings, isMarkdown
     return !isMarkdown && (text.includes(':') ? !/:\/\/|^<(?:mailto|tel):/.test(text) : /\S/.test(before));
   if (name === 'Link') return !isMarkdown && endsInWord.test(before) && /^\[[!-~]*\]\(\w*\)$/.test(text);
   if (name === 'NoteLink') return /^\[\[ .* \]\]$/.test(text);
-  return name === 'InlineFootnote' && /^\S*(?:a-z|A-Z|0-9)\S*$/.test(text);
+  return name === 'InlineFootnote' && /a-z|A-Z|0-9/.test(text) && !/\s/.test(text);
 }
 
 const reach = 3;

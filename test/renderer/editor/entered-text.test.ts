@@ -64,6 +64,10 @@ describe('symbols within words', () => {
     expect(paste('*a ‸b*', '2m*3m*4m ').text).toBe('*a 2m\\*3m\\*4m ‸b*');
   });
 
+  it.each(['`‸', 'So $‸', 'https://x.org/‸', '[a](‸', '`a‸`'])('get no backslashes when pasted at %s', (note) => {
+    expect(paste(note, 'a*b*c').text).toBe(note.replace('‸', 'a*b*c‸'));
+  });
+
   it('stay when pasted into cells', () => {
     expect(sourceOf(paste('|‸a|b|\n|-|-|', '2m*3m*4m\tx'))).toBe('| 2m\\*3m\\*4m | x |\n|-|-|');
   });
