@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { subcommands } from '../../src/cli/subcommands.ts';
+import { zipWithRawNames } from '../support/members/archives.ts';
 import { writeFolder } from '../support/members/folders.ts';
 import { Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { readText, writeNote } from '../support/members/notes.ts';
@@ -102,6 +103,16 @@ describe("the CLI's note commands", () => {
     expect(await shell.output('import', folder, '--encoding', 'windows-1252')).toContain('Imported 1 note.');
     expect(await shell.output('cat', 'Receipts')).toBe(text);
     expect(await shell.output('cat', 'Claim')).toBe('[[Receipts|costs]]\n');
+  });
+
+  it('import refuses to guess the titles in a ZIP file', async () => {
+    const name = Buffer.from('bbe1d2e9bcc7c2bcbacdcfeec4bfbcc6bbae', 'hex');
+    const folder = await writeFolder(await laptops.folder(), { 'Old.zip': await zipWithRawNames([name], 'Text') });
+    const zip = path.join(folder, 'Old.zip');
+    expect(await shell.run('import', zip)).toMatchObject(failure(64, 'Extract it'));
+    expect(await shell.run('import', zip, '--encoding', 'windows-1252')).toMatchObject(failure(64, 'Extract it'));
+    await shell.output('import', zip, '--encoding', 'gbk');
+    expect(await shell.output('cat', '会议记录和项目计划')).toContain('Text');
   });
 
   it('a lone CSV file and an overlong title get a plain message', async () => {
