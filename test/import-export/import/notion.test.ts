@@ -65,6 +65,11 @@ describe('A Notion export', () => {
     expect(notes['Tent']).toBe(`Manual: [a.pdf](${pdf})\nHint: see old/a.pdf`);
   });
 
+  it('leaves a sentence that ends in the name or address of a Markdown file', async () => {
+    const text = 'Setup: read [this](https://example.com) first (README.md)\nSource: ours (https://example.com/a.md)';
+    expect((await convert({ [`Tent ${id('a')}.md`]: `# Tent\n\n${text}` })).notes['Tent']).toBe(text);
+  });
+
   it('links the relations among a page’s properties', async () => {
     const { notes } = await convert({
       [`Tent ${id('a')}.md`]: `# Tent\n\nOwner: Bo (Bo%20${id('b')}.md), Cy (old) (Cy%20(old)%20${id('c')}.md)`,

@@ -60,6 +60,8 @@ function relationLink(item: string, place: NotionPlace): string | null {
   const [, title, path] = (item.length > 2 * maxPathLength ? null : relation.exec(item)) ?? [];
   if (title === undefined || path === undefined) return null;
   const file = namedFile(path, place);
+  // Without an ID, this is a sentence such as `Read the manual (README.md)`.
+  if (file === null && !/%20(?:[0-9a-f]{32}|[0-9a-f]{5})\.md$/.test(path)) return null;
   return `[${labelOf(title)}](${file === null ? `<${path}>` : addressOf(file, place.file)})`;
 }
 
