@@ -62,6 +62,12 @@ describe('A member', () => {
     expect(await ana.call('notes.import', { path: folder })).toMatchObject({ imported: [], skipped: 1 });
   });
 
+  it('recognises a note whose file repeated the title twice', async () => {
+    const path = await folderOf({ 'Twice.md': Buffer.from('# Twice\n\n# Twice\n\n£8', 'latin1') });
+    await ana.call('notes.import', { path, encoding: 'windows-1252' });
+    expect(await ana.call('notes.import', { path, encoding: 'windows-1252' })).toMatchObject({ skipped: 1 });
+  });
+
   it('previews a line of each ambiguous file, and reads only those files in the chosen encoding', async () => {
     const path = await folderOf({
       'Tea.md': Buffer.from('Menu\r\n\xd7\xe0\xe9\r\nend', 'latin1'),
