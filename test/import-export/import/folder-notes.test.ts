@@ -3,9 +3,12 @@ import { createHash } from 'node:crypto';
 import { mkdtemp, rm, symlink, truncate } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { FolderNotes } from '../../../src/import-export/import/folder-notes.ts';
+import { openSource } from '../../../src/import-export/import/sources/open-source.ts';
 import { referencesIn } from '../../../src/import-export/shared/references.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
 import { ApiError } from '../../../src/rpc/errors.ts';
 import { convertedNotes } from '../../support/members/converted-notes.ts';
 import { icon, iconAddress, writeFolder, type FolderContents } from '../../support/members/folders.ts';
@@ -188,13 +191,13 @@ describe('An imported folder', () => {
 
   it('from Bear brings the attachments of version 1, and reports a note with a password', async () => {
     const { notes, remarks } = await convert({
-      'Trip.textbundle/text.txt': '# Trip\n[assets/a b.png] [file:AB-12/a.pdf] [assets/gone.png]',
+      'Trip.textbundle/text.txt': '# Trip\n[assets/a b.png][file:AB-12/a.pdf] [assets/gone.png]',
       'Trip.textbundle/assets/a b.png': icon,
       'Trip.textbundle/assets/a.pdf': '%PDF',
       'Diary.textbundle/text.md': '',
       'Diary.textbundle/info.json': '{"net.shinyfrog.bear":{"encrypted":1}}',
     });
-    expect(notes).toEqual({ Trip: `![](${iconAddress}) [a.pdf](${addressOf('%PDF', 'pdf')}) [assets/gone.png]` });
+    expect(notes).toEqual({ Trip: `![](${iconAddress})[a.pdf](${addressOf('%PDF', 'pdf')}) [assets/gone.png]` });
     expect(remarks).toContain('encrypted Diary.textbundle/text.md');
   });
 
@@ -208,9 +211,32 @@ describe('An imported folder', () => {
     ['Trip.textbundle/text.md', '# Trip #travel\nTent', { 'Trip #travel': '#travel\n\nTent' }],
     ['Plan.md', '# Plan B\nMonday', { Plan: '# Plan B\nMonday' }],
     ['Plan.md', '# Plan %%draft%%\nMonday', { Plan: '# Plan %%draft%%\nMonday' }],
+    ['Plan.md', '## Plan\nMonday', { Plan: 'Monday' }],
+    [
+      'Plan.md',
+      '# <img src="https://example.com/a.png"> Plan',
+      { Plan: '# <img src="https://example.com/a.png"> Plan' },
+    ],
+    ['List.md', '# List<T>', { List: '# List<T>' }],
+    ['Plan.md', '# ~~Plan~~', { Plan: '# ~~Plan~~' }],
+    ['Plan.md', '# **Plan: **', { Plan: '# **Plan: **' }],
+    ['C++.md', '# C?', { 'C++': '# C?' }],
+    ['2027-01-02.md', '# 2027/01/02', { '2027-01-02': '# 2027/01/02' }],
     ['Plan.md', 'Monday\n\n# Plan', { Plan: 'Monday\n\n# Plan' }],
   ])('shows the title of %s once, and loses nothing else of %j', async (file, text, expected) => {
     expect((await convert({ [file]: text })).notes).toEqual(expected);
+  });
+
+  it('stores no more attachments once the import is cancelled', async () => {
+    const files = { 'A.md': '[](a.pdf)', 'B.md': '[](b.pdf)', 'a.pdf': '%PDF a', 'b.pdf': '%PDF b' };
+    const cancellation = new AbortController();
+    const folder = await FolderNotes.read(await openSource(await writeFolder(parent, files)), cancellation.signal);
+    const addFile = vi.fn<typeof identifyFile>((...file) => {
+      cancellation.abort();
+      return identifyFile(...file);
+    });
+    await Promise.all(['A.md', 'B.md'].map((file) => folder.textOf(file, { addFile })));
+    expect(addFile).toHaveBeenCalledOnce();
   });
 
   it('attaches a linked text file that cannot be a note', async () => {

@@ -66,7 +66,7 @@ async function readInfo(file: string, source: SourceFiles): Promise<z.infer<type
 /** Converts the attachments of Bear 1, which are a path in square brackets, to links. */
 function withAssetLinks(file: string, text: string, source: SourceFiles): string {
   return text.replace(
-    /(?<![[\]])\[(?:assets|(?:image|file):[\w-]+)\/([^\]\n]{1,255})\](?![(:[])/g,
+    /(?<!\[)\[(?:assets|(?:image|file):[\w-]+)\/([^\]\n]{1,255})\](?![(:])/g,
     (written, name: string) => {
       const asset = source.resolve(file, `assets/${name}`);
       return asset === null ? written : `${imageExtension.test(asset) ? '!' : ''}[](${addressOf(asset, file)})`;
