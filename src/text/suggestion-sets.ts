@@ -62,6 +62,7 @@ function displaces(replacement: Suggestion, { changes }: Suggestion): boolean {
     const removed = replacement.before.slice(from, to);
     if (wordsOf(removed).length === 1 && wordsOf(insert).length === 1) return false;
     const { quoted } = insertion;
-    return !keepsContinuedWords(insertion, quoted.includes(removed) ? quoted.replace(removed, () => insert) : insert);
+    const present = quoted.includes(removed) ? quoted.replace(removed, () => insert) : '';
+    return !keepsContinuedWords(insertion, present);
   });
 }

@@ -16,6 +16,7 @@ useVirtualTime();
 
 const layouts: readonly ((sentences: readonly string[]) => string)[] = [
   (sentences) => sentences.map((each) => `- ${each}`).join('\n'),
+  (sentences) => sentences.map((each) => `- ${each} `).join('\n'),
   (sentences) => sentences.map((each) => `${each}.`).join(' '),
   (sentences) => sentences.join('\n\n'),
   (sentences) => sentences.join('\n'),
@@ -31,7 +32,7 @@ function miasSteps(random: Random, mia: Writer, wait: (ms: number) => Promise<vo
   const start = mia.text.indexOf('Pay Bo 30') + 'Pay Bo 30'.indexOf(neighbour);
   const end = start + neighbour.length;
   if (neighbour === '30' && random.chance(0.3)) mia.select(start, end);
-  else mia.select(isInFront ? start : end);
+  else mia.select(isInFront ? start : end + Number(mia.text.startsWith(' \n', end)));
   return miasWords.map((word) => () => {
     mia.type(isInFront ? `${word} ` : ` ${word}`);
     return wait(random.pick([100, 2_000]));
