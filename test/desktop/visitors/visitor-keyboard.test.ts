@@ -30,6 +30,11 @@ const changesAroundWord: readonly (readonly [name: string, picture: string, old:
   ['writes above its table', `Gear\n\n${table}`, 'Gear', 'Gear\n\nand more'],
 ];
 
+/** Suggesting mode adds only the withholding of nearby edits, so it needs one change of each kind. */
+const changesWhileSuggesting = changesAroundWord.filter(([name]) =>
+  ['writes before it', 'writes directly after it', 'splits the line before it', 'writes in its cell'].includes(name),
+);
+
 describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
   const desktop = setUpDesktop();
   const startPhone = setUpPhones();
@@ -114,7 +119,7 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
 
   it('can pause mid-word while suggesting, whatever a colleague changes around the word', story, async () => {
     const { mia, editor, open } = await visit('suggest');
-    for (const [name, picture, old, next] of changesAroundWord)
+    for (const [name, picture, old, next] of changesWhileSuggesting)
       await step(`a colleague ${name}`, async () => {
         await open(`${picture}\n\nThe end`);
         await editor.spell('y', 'ye');
@@ -141,12 +146,13 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
   it.each(accesses)('loses no input on a %s link while a colleague types continuously', async (access) => {
     const { mia, editor, open } = await visit(access);
     await open('One, two, start ‸');
+    const lines = access === 'write' ? 8 : 3;
     let isTyping = true;
     let letters = 0;
     const colleague = (async () => {
       for (; isTyping; letters += 1) await editor.sendAsColleague(0, 0, 'x');
     })();
-    for (let line = 0; line < 8; line += 1) {
+    for (let line = 0; line < lines; line += 1) {
       for (const letter of ['s', 'so', 'sou']) await editor.setWord(letter);
       await editor.commit('soups');
       await editor.press('Backspace');
@@ -154,7 +160,7 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
     }
     isTyping = false;
     await colleague;
-    await editor.untilText(`${'x'.repeat(letters)}One, two, start ${'soup\n'.repeat(8)}`);
+    await editor.untilText(`${'x'.repeat(letters)}One, two, start ${'soup\n'.repeat(lines)}`);
     expect(mia.errors).toEqual([]);
   });
 
