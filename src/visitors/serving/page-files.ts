@@ -109,8 +109,7 @@ export class PageFiles {
     const read = async (): Promise<LoadedFile | null> => {
       try {
         const plain = await readFile(join(this.#root, path));
-        // Shorter blocks suit a bundle of varied code, which shrinks by another 600 bytes.
-        return { plain, compressed: await promisify(gzip)(plain, { level: 9, memLevel: 7 }) };
+        return { plain, compressed: await promisify(gzip)(plain, { level: 9 }) };
       } catch {
         this.#files.delete(path);
         return null;
