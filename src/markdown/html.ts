@@ -64,8 +64,8 @@ export type Inclusion = 'none' | 'content' | 'element';
 export interface NotePart {
   readonly note: ParsedNote;
   readonly content: SourceRange;
-  /** A node that contains all lines of the passage. */
-  readonly scope: SyntaxNode;
+  /** The outermost blocks that the passage touches. */
+  readonly scope: SourceRange;
   /** Text to leave out. */
   readonly cuts: readonly SourceRange[];
   inclusionOf(node: SyntaxNode): Inclusion;
@@ -183,6 +183,7 @@ class HtmlWriter {
       isAfterDetails = false;
     };
     this.#note.tree.iterate({
+      ...this.#part?.scope,
       enter: ({ name, from, to, node }) => {
         const { place } = kindOf(node);
         if (name === 'TableCell') this.#column = node.prevSibling?.prevSibling ? this.#column + 1 : 0;
@@ -346,8 +347,7 @@ class HtmlWriter {
     const head = label === '' ? '' : `<small>${escapeHtml(label)}\n</small>`;
     const html = `<pre>${head}<code>${escapeHtml(code)}</code></pre>\n`;
     const diagram = diagramSourceOf(node, this.#note);
-    const isWhole = this.#clipped(node).to - this.#clipped(node).from === node.to - node.from;
-    return diagram === null || !isWhole ? html : (this.#target.diagram?.(diagram, html) ?? html);
+    return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
   }
 
   /** `<details>` isn't allowed inside `<p>`, so the paragraph is closed before each part and reopened after it. */

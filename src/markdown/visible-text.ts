@@ -1,4 +1,4 @@
-import type { SyntaxNode } from '@lezer/common';
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { countLeading } from '../raft/binary-search.ts';
 import { hiddenMarksOf, type HiddenMark } from './hidden-marks.ts';
 import { isOneOf, type NodeNames } from './node-kinds.ts';
@@ -16,20 +16,22 @@ export class VisibleText {
   /** Each mark's position in `text`. */
   readonly #places: number[] = [];
 
-  /** `range` is the whole note or a single node. Nodes named in `omitted` are dropped, and the `cuts` dropped or replaced. */
+  /** `range` is a single node or whole blocks. Nodes named in `omitted` are dropped, and the `cuts` dropped or replaced. */
   constructor(
     note: ParsedNote,
-    range: SyntaxNode = note.tree.topNode,
+    range: SyntaxNode | SourceRange = note.tree.topNode,
     omitted: NodeNames = [],
     cuts: readonly (SourceRange & Partial<HiddenMark>)[] = [],
   ) {
     const found: HiddenMark[] = cuts.map(({ from, to, shown = '' }) => ({ from, to, shown }));
-    range.cursor().iterate((node) => {
+    const enter = (node: SyntaxNodeRef): boolean => {
       const isOmitted = isOneOf(node.name, omitted);
       for (const mark of isOmitted ? [{ from: node.from, to: node.to, shown: '' }] : hiddenMarksOf(node, note))
         found.push(mark);
       return !isOmitted;
-    });
+    };
+    if ('cursor' in range) range.cursor().iterate(enter);
+    else note.tree.iterate({ from: range.from, to: range.to, enter });
     const marks: HiddenMark[] = [];
     let text = '';
     let end = range.from;

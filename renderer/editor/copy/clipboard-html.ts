@@ -3,6 +3,7 @@ import { escapeHtml, partHtml, type HtmlTarget } from '../../../src/markdown/htm
 import { isFootnoteLabel } from '../../../src/markdown/labels.ts';
 import { openableUrlAt } from '../../../src/markdown/addresses.ts';
 import { definitionsOutside } from '../paste/references/copied-passage.ts';
+import { picturePlaceholder } from './clipboard-claim.ts';
 import { SelectedPart } from './selected-part.ts';
 
 export interface CopiedPicture {
@@ -48,7 +49,7 @@ export class ClipboardHtml {
       showsImage: (address) => imageAt(address) !== null,
       formula: (tex) => `<code>${escapeHtml(tex)}</code>`,
       diagram: (source, code) => {
-        const fallback = code.replace(/%%(?!\{)[^\n<]*/g, '');
+        const fallback = code.replace(/<small>[^<]*<\/small>|%%(?!\{)[^\n<]*/g, '');
         return `<div>${this.#add({ type: 'diagram', source, width: null, description: '', caption: '', fallback })}</div>\n`;
       },
       idPrefix: '',
@@ -62,7 +63,7 @@ export class ClipboardHtml {
           width: width === undefined ? null : Number(width),
           description,
           caption: String(caption),
-          fallback: `[${String(caption) || '🖼'}]`,
+          fallback: String(caption) === '' ? picturePlaceholder : `[${String(caption)}]`,
         }),
       ),
     );

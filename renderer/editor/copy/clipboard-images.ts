@@ -12,6 +12,9 @@ const maxDiagramSide = 8_000;
 /** The clipboard takes only PNG, in which a larger photo needs over 50 MB. */
 const maxCopiedPixels = 25_000_000;
 
+/** Resolves to false once the user has copied something else. */
+export type IsLatest = () => Promise<boolean>;
+
 interface ImageAddresses {
   ofAttachment(name: string): string | null;
   ofDiagram(encodedSvg: string): string;
@@ -48,40 +51,48 @@ export async function diagramRaster(source: string, addressOf: (encodedSvg: stri
  * Copies an attached image. Pasted into a note, it becomes `passage` instead of a second attachment.
  * Returns false if that fails, as it does on the visitor page, which has no `navigator.clipboard`.
  */
-export function copyAttachedImage(
-  address: string,
-  passage: CopiedPassage,
-  isWanted: () => Promise<boolean> = () => Promise.resolve(true),
-): Promise<boolean> {
-  return copyImage(() => {
+export function copyAttachedImage(address: string, passage: CopiedPassage, isLatest: IsLatest): Promise<boolean> {
+  return copyImage(['image/png', 'text/html'], isLatest, async () => {
     const imageId = crypto.randomUUID();
-    const html = async (): Promise<Blob> => {
-      const image = await embedded(loaded(await reducedRaster(address, address.endsWith('.jpg'))));
-      return new Blob([imageTag(image, ` id="${imageId}"`)], { type: 'text/html' });
-    };
-    const png = async (): Promise<Blob> => {
-      const { blob } = loaded(
-        await rasterise(address, {
-          type: 'image/png',
-          scaleOf: ({ width, height }) => Math.min(1, Math.sqrt(maxCopiedPixels / (width * height))),
-        }),
-      );
-      if (!(await isWanted())) throw new Error('Something else has been copied.');
-      setLastPassage({ ...passage, imageId });
-      return blob;
-    };
-    return { 'image/png': png(), 'text/html': html() };
+    const [full, reduced] = await Promise.all([
+      rasterise(address, {
+        type: 'image/png',
+        scaleOf: ({ width, height }) => Math.min(1, Math.sqrt(maxCopiedPixels / (width * height))),
+      }),
+      reducedRaster(address, address.endsWith('.jpg')),
+    ]);
+    const html = imageTag(await embedded(loaded(reduced)), ` id="${imageId}"`);
+    const blobs = [loaded(full).blob, new Blob([html], { type: 'text/html' })];
+    return { blobs, passage: { ...passage, imageId } };
   });
 }
 
 /** Returns false if that fails. */
-export const copyDiagram = (raster: Promise<Raster | null>): Promise<boolean> =>
-  copyImage(() => ({ 'image/png': raster.then((drawn) => loaded(drawn).blob) }));
+export const copyDiagram = (raster: Promise<Raster | null>, isLatest: IsLatest): Promise<boolean> =>
+  copyImage(['image/png'], isLatest, async () => ({ blobs: [loaded(await raster).blob], passage: null }));
+
+interface EncodedImage {
+  /** One for each type. */
+  readonly blobs: readonly Blob[];
+  readonly passage: CopiedPassage | null;
+}
 
 /** Starts writing before the image is encoded, because the window must have the focus, and the user may be about to leave it. */
-async function copyImage(entries: () => Record<string, Promise<Blob>>): Promise<boolean> {
+async function copyImage(
+  types: readonly string[],
+  isLatest: IsLatest,
+  encode: () => Promise<EncodedImage>,
+): Promise<boolean> {
+  if (!isSecureContext) return false;
+  const ready = encode().then(async ({ blobs, passage }) => {
+    if (!(await isLatest())) throw new Error('Something else has been copied.');
+    setLastPassage(passage);
+    return blobs;
+  });
+  const entries = types.map((type, index) => [type, ready.then((blobs) => blobs[index] ?? '')] as const);
   try {
-    await navigator.clipboard.write([new ClipboardItem(entries())]);
+    const written = navigator.clipboard.write([new ClipboardItem(Object.fromEntries(entries))]);
+    await Promise.all([written, ...entries.map(([, blob]) => blob)]);
     return true;
   } catch {
     return false;

@@ -4,15 +4,15 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import { setLastPassage } from '../paste/references/copied-passage.ts';
 import { diagramHost } from '../preview/diagrams.ts';
 import { selectedPicture } from '../preview/picture-size.ts';
+import type { ClipboardClaim, MayCopyAgain } from './clipboard-claim.ts';
 import { clipboardContentOf, type ClipboardContent, type ClipboardEntries } from './clipboard-content.ts';
 import { maxEmbeddedBytes } from './clipboard-html.ts';
-import { copyAttachedImage, embedPictures } from './clipboard-images.ts';
+import { copyAttachedImage, embedPictures, type IsLatest } from './clipboard-images.ts';
 
 export interface CopyHost {
   /** Returns the URL of an attached image, or null if it hasn't arrived yet. */
   addressOf(name: string): string | null;
-  /** Resolves to false if the clipboard no longer has this text. Otherwise, it lets the page copy without a keystroke. */
-  mayCopyAgain?(text: string): Promise<boolean>;
+  readonly mayCopyAgain?: MayCopyAgain;
   notify?(message: string): void;
 }
 
@@ -23,24 +23,19 @@ export interface Copy {
   readonly host: CopyHost;
 }
 
-/** Work on an earlier copy must not overwrite a later one. */
-let latest: Copy | null = null;
-
-/** Pictures take a moment to encode, so they follow in a second write, which a drag can't have. */
-export function writeCopy(copy: Copy, data: DataTransfer, isDrag: boolean): void {
+/** Pictures take a moment to encode, so they follow in a second write, which a drag can't have. It has no `claim`. */
+export function writeCopy(copy: Copy, data: DataTransfer, claim: ClipboardClaim | null): void {
   const content = contentOf(copy);
   // The browser starts a drag with the HTML of the editor itself, remarks included.
   data.clearData();
   setEntries(data, content.entries());
-  if (isDrag) return;
-  latest = copy;
-  if (content.pictures.length > 0) setTimeout(() => void writeAgain(copy, content, content.text));
+  if (claim !== null && content.pictures.length > 0)
+    setTimeout(() => void writeAgain(copy, content, () => claim(content.text)));
 }
 
 /** For a copy that was made before this module had loaded. */
-export function writeCopyLate(copy: Copy): Promise<void> {
-  latest = copy;
-  return writeAgain(copy, contentOf(copy), copy.markdown);
+export function writeCopyLate(copy: Copy, claim: ClipboardClaim): Promise<void> {
+  return writeAgain(copy, contentOf(copy), () => claim(copy.markdown));
 }
 
 function contentOf({ state, markdown }: Copy): ClipboardContent {
@@ -49,10 +44,7 @@ function contentOf({ state, markdown }: Copy): ClipboardContent {
   return content;
 }
 
-/** `written` is the plain text that the clipboard must still have. */
-async function writeAgain(copy: Copy, content: ClipboardContent, written: string): Promise<void> {
-  const { state, host } = copy;
-  const isLatest = async (): Promise<boolean> => ((await host.mayCopyAgain?.(written)) ?? true) && latest === copy;
+async function writeAgain({ state, host }: Copy, content: ClipboardContent, isLatest: IsLatest): Promise<void> {
   const picture = selectedPicture(state);
   const address = picture && host.addressOf(picture.name);
   // Chat apps take only an image, not HTML.

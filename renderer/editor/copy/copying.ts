@@ -3,8 +3,9 @@
  * HTML. Its Markdown goes into an entry that only Raftpad reads.
  */
 import type { EditorState, Extension } from '@codemirror/state';
-import { ViewPlugin, type EditorView } from '@codemirror/view';
+import { ViewPlugin, type EditorView, type PluginValue } from '@codemirror/view';
 import { balancedClipboardMarks } from '../marks/clipboard.ts';
+import { claimClipboard } from './clipboard-claim.ts';
 import type * as Writer from './clipboard-writer.ts';
 
 let writer: typeof Writer | undefined;
@@ -22,7 +23,7 @@ export function copying(host: Writer.CopyHost): Extension {
   return [balancedClipboardMarks, ViewPlugin.define((view) => listen(view, host))];
 }
 
-function listen(view: EditorView, host: Writer.CopyHost): { update(): void; destroy(): void } {
+function listen(view: EditorView, host: Writer.CopyHost): PluginValue {
   const listening = new AbortController();
   const { signal } = listening;
   let before: EditorState = view.state;
@@ -32,8 +33,9 @@ function listen(view: EditorView, host: Writer.CopyHost): { update(): void; dest
     const isInText = event.target instanceof Node && view.contentDOM.contains(event.target);
     if (data === null || !isInText || !(isDrag || event.defaultPrevented)) return;
     const copy = { state: before, markdown: data.getData('text/plain'), host };
-    if (writer !== undefined) writer.writeCopy(copy, data, isDrag);
-    else if (!isDrag) whenLoaded((loaded) => loaded.writeCopyLate(copy));
+    const claim = isDrag ? null : claimClipboard(host.mayCopyAgain);
+    if (writer !== undefined) writer.writeCopy(copy, data, claim);
+    else if (claim !== null) whenLoaded((loaded) => loaded.writeCopyLate(copy, claim));
   };
   for (const type of ['copy', 'cut', 'dragstart'] as const) {
     // CodeMirror's handler runs between these two. It writes the Markdown, and deletes the selection on a cut.
@@ -41,8 +43,8 @@ function listen(view: EditorView, host: Writer.CopyHost): { update(): void; dest
     view.dom.addEventListener(type, write, { signal });
   }
   return {
-    update() {
-      if (writer === undefined && !view.state.selection.main.empty) whenLoaded();
+    update({ selectionSet }) {
+      if (writer === undefined && selectionSet && (view.hasFocus || !view.state.selection.main.empty)) whenLoaded();
     },
     destroy: () => listening.abort(),
   };

@@ -143,7 +143,7 @@ function aroundCode(block: SyntaxNode, part: SelectedPart): HiddenMark[] {
       replaced({ from: range.from + index, to: range.from + index + length }),
     );
   const code = block.getChildren('CodeText');
-  const isDiagram = diagramSourceOf(block, note) !== null && contains(part.range, block);
+  const isDiagram = diagramSourceOf(block, note) !== null && (contains(part.range, block) || !part.isWithin(block));
   const before = { from: part.state.doc.lineAt(block.from).from, to: block.from };
   return [
     ...matches(before, /(?<=^|\S\s)\s+$/g),

@@ -18,7 +18,7 @@ export class SelectedPart implements NotePart {
   readonly range: SourceRange;
   /** The range without the whitespace at its ends. */
   readonly content: SourceRange;
-  readonly scope: SyntaxNode;
+  readonly scope: SourceRange;
   /** The nodes that touch the passage's lines, outer ones first. */
   readonly nodes: readonly SyntaxNode[];
   readonly cuts: readonly SourceRange[];
@@ -32,11 +32,14 @@ export class SelectedPart implements NotePart {
     const from = range.to - source.trimStart().length;
     this.content = { from, to: from + source.trim().length };
     const lines = { from: state.doc.lineAt(range.from).from, to: state.doc.lineAt(range.to).to };
-    const section = note.tree.topNode.childAfter(lines.from);
-    this.scope = section !== null && contains(section, lines) ? section : note.tree.topNode;
     const nodes: SyntaxNode[] = [];
     note.visitTouching(lines, ({ node }) => nodes.push(node));
     this.nodes = nodes;
+    const blocks = nodes.filter(({ name }) => name !== 'Section');
+    this.scope = {
+      from: Math.min(lines.from, blocks[0]?.from ?? lines.from),
+      to: blocks.reduce((end, { to }) => Math.max(end, to), lines.to),
+    };
     this.cuts = [...this.#indentation(), ...this.#privateParts()];
   }
 

@@ -74,6 +74,10 @@ describe('a passage as HTML', () => {
     expect(html).not.toMatch(/details|summary|mark/);
   });
 
+  it('leaves out the comments of a partly selected diagram', () => {
+    expect(compact('‸a\n```mermaid\npie\n%% secret‸\n```')).toMatch(/^<p>a<\/p><div><pre><code>pie\s*<\/code>/);
+  });
+
   it('has a place for each image and diagram, and names those that are left out', () => {
     const image = (label: string): string => `![${label}](attachments/${'0'.repeat(64)}.png)`;
     const text = `${image('Map|300')}\n\n\`\`\`mermaid\npie\n%% secret\n\`\`\`\n\n${image('Lake')}`;

@@ -1,6 +1,8 @@
 /** Copies and saves a note's images and diagrams. */
 import { attachmentMarkdown } from '../../../../src/api/attachments/attachments.ts';
 import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
+import { claimClipboard, picturePlaceholder } from '../../../editor/copy/clipboard-claim.ts';
+import type { IsLatest } from '../../../editor/copy/clipboard-images.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { PictureActions } from '../../shared/picture-actions.ts';
@@ -15,7 +17,8 @@ export function imageActions(app: AppState, name: string, label: string): Pictur
       if (address === null) return i18n.messages.images.missing;
       const text = attachmentMarkdown(name, label);
       const passage = { group: app.groups.shown, note: '', title: '', text, definitions: '' };
-      return resultOfCopy(await (await loadImages()).copyAttachedImage(address, passage));
+      const isLatest = await reserveClipboard(app);
+      return resultOfCopy(await (await loadImages()).copyAttachedImage(address, passage, isLatest));
     },
     save: () => resultOfFileAction(app, 'save', name, label),
   };
@@ -24,8 +27,9 @@ export function imageActions(app: AppState, name: string, label: string): Pictur
 export function diagramActions(app: AppState, source: string): PictureActions {
   return {
     async copy() {
+      const isLatest = await reserveClipboard(app);
       const { copyDiagram, diagramRaster } = await loadImages();
-      return resultOfCopy(await copyDiagram(diagramRaster(source, diagramAddress)));
+      return resultOfCopy(await copyDiagram(diagramRaster(source, diagramAddress), isLatest));
     },
     async save() {
       const t = i18n.messages;
@@ -38,6 +42,15 @@ export function diagramActions(app: AppState, source: string): PictureActions {
       );
     },
   };
+}
+
+/** The clipboard holds a placeholder while the image is encoded, so that a later copy in any app is noticed. */
+async function reserveClipboard({ shell }: AppState): Promise<IsLatest> {
+  const claim = claimClipboard((text) => shell.mayCopyAgain(text));
+  await shell.copyText(picturePlaceholder);
+  // Asking renews the right to write, which expires while a menu is open.
+  await claim(picturePlaceholder);
+  return () => claim(picturePlaceholder);
 }
 
 const resultOfCopy = (isCopied: boolean): string =>
