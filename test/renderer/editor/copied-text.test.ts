@@ -28,6 +28,10 @@ describe('the plain text on the clipboard', () => {
     expect(copiedFrom(keys).text).toBe('3. b');
   });
 
+  it('is not empty for a picture without a caption', () => {
+    expect(plainText(`![](${picture})`)).toBe('[🖼]');
+  });
+
   it("is the cursor's line if nothing is selected", () => {
     expect(clipboardContentOf(Keyboard.at('1. a\n1. **b‸**\n1. c').state, '').text).toBe('2. b');
   });
@@ -77,6 +81,7 @@ describe('the plain text on the clipboard', () => {
       ['a\n\n    b\n      c', 'a\n\nb\n  c'],
       ['`a\\_b` $x_1$\n\n$$\ny^2\n$$', 'a\\_b x_1\n\ny^2'],
       ['```mermaid\npie\n  %% secret\n  "a": 1\n```', 'pie\n  "a": 1'],
+      ['‸a\n```mermaid\npie\n%% secret\n"b": 1‸\n```', 'a\npie\n"b": 1'],
     ],
     tables: [
       ['| a | **b** |\n|-|-|\n| c\\|d | |\n|| e<br>f |', 'a\tb\nc|d\t\n\te f'],
@@ -107,6 +112,16 @@ describe('pasting into a note', () => {
   it('gets the exact Markdown', () => {
     const text = String.raw`1. **a** \\\\b %%c%%`;
     expect(pasted(copiedFrom(selecting(text)).entries())?.text).toBe(text);
+  });
+
+  it.each([
+    ['1. a\n2. b\n2. ‸c\n3. d‸', '3. c\n4. d'],
+    ['1. a\n1. ‸{==b==}{>>private<<}\n   1. c\n   1. d\n1. e‸', '2. b\n   1. c\n   1. d\n3. e'],
+    ['> 9. a\n> 1. ‸b\n>    - c‸', '> 10. b\n>     - c'],
+    ['1. **a‸b**\n1. c‸', '**b**\n2. c'],
+    ['‸1. a\n1. b‸', '1. a\n1. b'],
+  ])('gets the numbers that the note shows if %j lacks the start of its list', (text, markdown) => {
+    expect(pasted(copiedFrom(selecting(text)).entries())?.text).toBe(markdown);
   });
 
   it('does not take the same words from another app for the passage', () => {
