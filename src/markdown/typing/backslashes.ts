@@ -49,10 +49,14 @@ export const undoubleBackslashes: Extension = EditorState.transactionFilter.of((
   const positions = mapEscapes(transaction.startState.field(addedEscapes), transaction.changes);
   if (positions.length === 0 || !isTextKey(transaction)) return transaction;
   const { state } = transaction;
-  const needless = positions.filter(
+  const doubled = positions.filter((at) => state.sliceDoc(at, at + 2) === '\\\\');
+  const stars = escapedStars(transaction, doubled);
+  const needless = doubled.filter(
     (at) =>
-      state.sliceDoc(at, at + 2) === '\\\\' &&
-      (!hidesBackslash(state.doc, at + 2) || isLiteralAt(state, at + 1) || isTypedEscape(transaction, at)),
+      !hidesBackslash(state.doc, at + 2) ||
+      isLiteralAt(state, at + 1) ||
+      isTypedEscape(transaction, at) ||
+      stars.includes(at),
   );
   if (needless.length === 0) return transaction;
   return [transaction, { changes: needless.map((from) => ({ from, to: from + 1 })), sequential: true }];
@@ -72,9 +76,24 @@ function isTypedEscape(transaction: Transaction, at: number): boolean {
   if (edit?.event !== 'input.type' || edit.from !== at + 2 || edit.text.length !== 1) return false;
   const { startState: state } = transaction;
   const before = state.sliceDoc(lineMarksAt(state, at).textFrom, at);
-  if (edit.text === '|') return true;
+  if (edit.text === '|') return before.startsWith('|') || nodeAround(state, at, 1, ['Table']) !== null;
   if (/[.)]/.test(edit.text)) return /^\d+$/.test(before);
+  if (edit.text === '*') return before === '' || before.startsWith('\\*');
   const opener = edit.text === ']' ? '[' : edit.text;
   const escaped = before.split(/[\s(]/).some((word) => word.startsWith(`\\${opener}`));
-  return /[*_~=`$<>[\]%#&^!{+-]/.test(edit.text) && (/(?:^|[\s(])$/.test(before) || escaped);
+  return /[_~=`$<>[\]%#&^!{+-]/.test(edit.text) && (/(?:^|[\s(])$/.test(before) || escaped);
+}
+
+/**
+ * Within a line, only a backslash on each side of some words escapes a star on purpose. Returns those two of the `doubled` ones.
+ *
+ *     '‸' "a \*b c\*" → 'a \*b c\*‸'
+ *     '‸' "find -name \*.log" → 'find -name \\*.log‸'
+ */
+function escapedStars({ newDoc, newSelection }: Transaction, doubled: readonly number[]): number[] {
+  const stars = doubled.filter((at) => newDoc.sliceString(at + 2, at + 3) === '*').sort((one, other) => one - other);
+  const [open, close] = stars.slice(-2);
+  if (open === undefined || close !== newSelection.main.head - 3) return [];
+  const startsWord = (at: number): boolean => /[\s(]/.test(newDoc.sliceString(at - 1, at));
+  return startsWord(open) && !startsWord(close) ? [open, close] : [];
 }
