@@ -6,6 +6,7 @@ import { isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
 import { canLink, linkTo } from '../commands/link-commands.ts';
 import { collapseSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
+import { droppedText } from './dropped-text.ts';
 import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
 import type { Content, Loss, Picture } from '../../../src/markdown/writing/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
@@ -66,7 +67,7 @@ export function pastedContent(words: PasteStrings, notify: (message: string) => 
       return true;
     },
   });
-  return [pendingInsertions, handlers];
+  return [pendingInsertions, handlers, droppedText()];
 }
 
 /** Returns false to leave the paste to CodeMirror. */

@@ -78,6 +78,19 @@ it('a typed size and a pasted key are drawn character by character, even at the 
   expect(await app.page.evaluate(ligatures)).toBe('no-contextual');
 });
 
+it('text that is dragged in from another app keeps its stars, which the cursor passes in one step', async () => {
+  await openNote('Dropped', 'Tent ');
+  const { x, y, width, height } = (await app.get('editor').locator('.cm-line').boundingBox())!;
+  const devTools = await app.page.context().newCDPSession(app.page);
+  const data = { items: [{ mimeType: 'text/plain', data: '2m*3m*4m' }], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await devTools.send('Input.dispatchDragEvent', { type, x: x + width / 2, y: y + height / 2, data });
+  await devTools.detach();
+  await app.untilText(String.raw`Tent 2m\*3m\*4m`);
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'Backspace']) await app.page.keyboard.press(key);
+  await app.untilText(String.raw`Tent 2m\*3\*4m`);
+});
+
 it('every row of a Hebrew table starts on the right, even one with no Hebrew in it', async () => {
   await openNote('Hebrew', 'ציוד\n\n| שם | כמות |\n|-|-|\n| rope | 2 |\n');
   const [head, row] = [app.page.getByRole('columnheader'), app.page.getByRole('cell')];
