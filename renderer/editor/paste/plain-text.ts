@@ -4,10 +4,16 @@ import type { Extension, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { kindOf } from '../../../src/markdown/node-kinds.ts';
 import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { backslashAt, isDay, maxRounds, protectionsOf } from '../../../src/markdown/typing/accidental-marks.ts';
+import {
+  backslashAt,
+  isDay,
+  listMarksOf,
+  maxRounds,
+  protectionsOf,
+} from '../../../src/markdown/typing/accidental-marks.ts';
 import type { Arrival, Protection } from '../../../src/markdown/typing/accidental-marks.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
-import { contains, isLiteralAt, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { contains, isInUnclosedProperties, isLiteralAt, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import type { InsertionTarget } from './insertion-target.ts';
@@ -24,7 +30,7 @@ export function insertPlainText(target: InsertionTarget, text: string): void {
   const { from } = state.selection.main;
   const lines = text.replace(/\r\n?/g, '\n');
   const type = signOfMarkdown.test(lines) ? 'markdown' : 'pasted';
-  const isSource = isLiteralAt(state, from) || continuesSource(state, lines);
+  const isSource = isLiteralAt(state, from) || isInUnclosedProperties(state, from) || continuesSource(state, lines);
   const markdown = isSource ? lines : protect(escapeWindowsPaths(lines), type, state);
   if (pasteCells(target, () => parseCells(markdown))) return;
   target.dispatch(state.replaceSelection(markdown), {
@@ -72,26 +78,26 @@ function looseStars(note: ParsedNote): Protection[] {
 /** Matches the escapes that an author of Markdown has a reason to write, at the end of a text. */
 const neededEscape = /(?:\\[*_`[\]<>$~|%{\\]|(?:^|\s)\\[#+!&=^-]|^[\s>*+-]*\d+\\[.)]|[^ ]\\)$/;
 
-/** Doubles the backslashes in `find -exec rm {} \;`, and the one that continues a shell line. */
+/** Escapes that are far more common in shell lines, patterns and `¯\_(ツ)_/¯`, with a character on each side. */
+const shellEscape = /^(?:\s\\\*[.\s]|[\s"]\\\$[A-Za-z{(]|["'^]\\\[|.\\\||.\\_\()/;
+
+/** Doubles all hidden backslashes if any of them shows that the text is no Markdown, as in `find -exec rm {} \;`. */
 function visibleBackslashes(note: ParsedNote): Protection[] {
-  const found: Protection[] = [];
+  const escapes: SourceRange[] = [];
   note.visitTouching(note.tree.topNode, ({ name, from, to }) => {
-    if (name !== 'Escape' && name !== 'HardBreak') return;
-    const line =
-      note
-        .slice(from - 20, to)
-        .split('\n')
-        .at(-1) ?? '';
-    if (!neededEscape.test(line)) found.push(backslashAt(from));
+    if (name === 'Escape' || name === 'HardBreak') escapes.push({ from, to });
   });
-  return found;
+  const isMarkdown = ({ from, to }: SourceRange): boolean =>
+    neededEscape.test(note.slice(from - 20, to).replace(/^.*\n/s, '')) &&
+    !shellEscape.test(note.slice(from - 1, to + 1));
+  return escapes.every(isMarkdown) ? [] : escapes.map(({ from }) => backslashAt(from));
 }
 
 /** In a list, pasted items take its markers. Numbers that say more than the order of the items stay, as text. */
 function numbersOutOfTurn(note: ParsedNote, marker: string): Protection[] {
   const list = note.tree.topNode.firstChild?.firstChild;
   if (marker === '' || list?.name !== 'OrderedList') return [];
-  const marks = list.getChildren('ListItem').flatMap((item) => item.getChild('ListMark') ?? []);
+  const marks = listMarksOf(list);
   const first = Number.parseInt(note.textOf(marks[0] ?? list));
   const isInTurn = [1, Number.parseInt(marker), Number.parseInt(marker) + 1].includes(first);
   return isInTurn && !marks.some((mark) => isDay(mark, note)) ? [] : marks.map(({ to }) => backslashAt(to - 1));

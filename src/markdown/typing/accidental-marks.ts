@@ -29,26 +29,26 @@ export const maxRounds = 5;
 /** Returns what to insert to keep the text as it was written. */
 export function protectionsOf(note: ParsedNote, arrival: Arrival): Protection[] {
   const protections: Protection[] = [];
-  /** The new numbers, keyed by the position of their list. */
-  const numbers = new Map<number, SyntaxNode[]>();
+  /** The numbered lists with new items, keyed by their positions. */
+  const lists = new Map<number, SyntaxNode>();
   note.visitTouching(arrival.range, ({ name, node }) => {
+    if (name === 'BulletList') protections.push(...protectPlusSigns(node, note, arrival));
     const isLineMark = isOneOf(name, ['ListMark', 'HeaderMark', 'QuoteMark']);
     if (!(isLineMark || (kindOf(node).pair ?? 'symbol') !== 'symbol') || !arrival.isNew(node)) return;
     const list = name === 'ListMark' ? node.parent?.parent : null;
-    if (list?.name === 'OrderedList')
-      numbers
-        .set(list.from, numbers.get(list.from) ?? [])
-        .get(list.from)
-        ?.push(node);
+    if (list?.name === 'OrderedList') lists.set(list.from, list);
     else if (name === 'HeaderMark') protections.push(...protectUnderline(node, note, arrival));
     else if (name === 'QuoteMark') protections.push(...protectComparison(node, note));
     else if (!isLineMark)
       protections.push(...accidentalPairMarks(node, note, arrival.type === 'markdown').map(backslashAt));
   });
-  const all = [...protections, ...[...numbers.values()].flatMap((marks) => protectNumbers(marks, note, arrival))];
+  const all = [...protections, ...[...lists.values()].flatMap((list) => protectNumbers(list, note, arrival))];
   // Nested pairs share a run of marks.
   return [...new Map(all.map((each) => [each.from, each])).values()];
 }
+
+export const listMarksOf = (list: SyntaxNode): SyntaxNode[] =>
+  list.getChildren('ListItem').flatMap((item) => item.getChild('ListMark') ?? []);
 
 export const backslashAt = (from: number): Protection => ({ from, insert: '\\' });
 
@@ -66,31 +66,48 @@ export function blankLineAbove({ from }: SourceRange, note: ParsedNote): Protect
  *     '1. a⏎2. b⏎3. ‸' "9. c" → '1. a⏎2. b⏎⏎9\. c‸'
  *     '1. a⏎2. ‸' "2. b" → '1. a⏎2. b‸'
  *     '‸⏎⏎1. a' "7. Juni" → '7\. Juni‸⏎⏎1. a'
+ *     '‸⏎⏎1. a' "1. Mai" → '1\. Mai‸⏎⏎1. a'
+ *     '‸⏎1. a' "1. b" → '1. b‸⏎1. a'
  *     '‸' "03. Mai" → '03\. Mai‸'
  */
-function protectNumbers(marks: readonly SyntaxNode[], note: ParsedNote, { type }: Arrival): Protection[] {
+function protectNumbers(list: SyntaxNode, note: ParsedNote, arrival: Arrival): Protection[] {
+  const { range, type } = arrival;
+  const all = listMarksOf(list);
+  const marks = all.filter((mark) => mark.to >= range.from && mark.from <= range.to && arrival.isNew(mark));
   const [first] = marks;
-  const items = first?.parent?.parent?.getChildren('ListItem') ?? [];
-  const all = items.flatMap((item) => item.getChild('ListMark') ?? []);
-  const numberOf = ({ from, to }: SourceRange): string => note.slice(from, to - 1);
-  const start = all.findIndex(({ from }) => from === first?.from);
-  const [head] = all;
-  if (first === undefined || head === undefined) return [];
-  const isShownAsWritten = marks.every((mark, index) => numberOf(mark) === `${Number(numberOf(head)) + start + index}`);
+  if (first === undefined) return [];
+  const start = all.indexOf(first);
+  const [head = first] = all;
+  const isShownAsWritten = marks.every(
+    (mark, index) => numberOf(mark, note) === `${Number(numberOf(head, note)) + start + index}`,
+  );
   const next = start === 0 ? all[marks.length] : undefined;
-  const shiftsList = next !== undefined && ![0, marks.length].includes(Number(numberOf(next)) - Number(numberOf(head)));
+  const shiftsList = next !== undefined && shiftsByAccident(marks, next, note);
   // Authors of Markdown often number every item 1, or carelessly. Items with blocks in them would also fall apart as text.
-  const isUnnumbered = marks.every((mark) => /^[01]$/.test(numberOf(mark)));
+  const isUnnumbered = marks.every((mark) => /^[01]$/.test(numberOf(mark, note)));
   const hasBlocks = marks.some(({ nextSibling }) => nextSibling?.nextSibling?.type.is('Block') === true);
-  const isMarkdownList = type !== 'typed' && (hasBlocks || (isUnnumbered && start === 0));
+  const isMarkdownList = type !== 'typed' && (hasBlocks || (isUnnumbered && start === 0 && !shiftsList));
   if (isMarkdownList && !marks.some((mark) => isDay(mark, note))) return [];
   if (isShownAsWritten && !shiftsList) return [];
   const escape = ({ to }: SourceRange): Protection => backslashAt(to - 1);
   // Without a space, the number may yet continue, as in `21.5`.
   if (start === 0 || note.slice(first.to, first.to + 1) !== ' ') return marks.map(escape);
   const isOneLineAbove =
-    start === 1 && all.length === marks.length + 1 && /^[^\n[]*$/.test(note.textOf(items[0] ?? head));
+    start === 1 && all.length === marks.length + 1 && /^[^\n[]*$/.test(note.textOf(head.parent ?? head));
   return [...(isOneLineAbove ? [escape(head)] : blankLineAbove(first, note)), ...marks.map(escape)];
+}
+
+const numberOf = ({ from, to }: SourceRange, note: ParsedNote): string => note.slice(from, to - 1);
+
+/**
+ * Whether new items would renumber the list below them, which starts at `next`. That is meant only if they start with the same
+ * number, and are a list themselves or directly above it.
+ */
+function shiftsByAccident(marks: readonly SyntaxNode[], next: SyntaxNode, note: ParsedNote): boolean {
+  const [first = next] = marks;
+  const step = Number(numberOf(next, note)) - Number(numberOf(first, note));
+  if (step !== 0) return step !== marks.length;
+  return isDay(first, note) || (marks.length === 1 && blankLineAbove(next, note).length === 0);
 }
 
 const germanMonth = /^ (?:J[aä]n(?:uar|ner)|Februar|März|April|Mai|Ju[nl]i|August|(?:Sept|Nov|Dez)ember|Oktober)\b/;
@@ -114,6 +131,19 @@ function protectUnderline(mark: SyntaxNode, note: ParsedNote, arrival: Arrival):
   const isTitle = thirdLine === undefined && !/[.,;:!。，！]$/.test(title.trimEnd());
   if (isTitle && parent.from >= arrival.range.from) return [];
   return note.textOf(mark).startsWith('-') ? blankLineAbove(mark, note) : [backslashAt(mark.from)];
+}
+
+/**
+ * Plus signs that are all followed by digits belong to a phone number or a sum.
+ *
+ *     '‸' "+ 49 170" → '\+ 49 170‸'
+ *     '‸' "+ a" Enter "2 b" → '+ a⏎+ 2 b‸'
+ */
+function protectPlusSigns(list: SyntaxNode, note: ParsedNote, arrival: Arrival): Protection[] {
+  const isSign = ({ from }: SourceRange): boolean => /^\+ \d/.test(note.slice(from, from + 3));
+  if (arrival.type === 'markdown' || !isSign(list)) return [];
+  const marks = listMarksOf(list);
+  return marks.every((mark) => isSign(mark) && arrival.isNew(mark)) ? marks.map(({ from }) => backslashAt(from)) : [];
 }
 
 /**

@@ -64,15 +64,24 @@ function accidentalStyleMarks(node: SyntaxNode, note: ParsedNote, isMarkdown: bo
   return positionsIn(isOpeningWrong ? open : close);
 }
 
-/** Names from Python and JavaScript that look exactly like bold words. */
-const specialNames = /^(?:init|main|name|file|all|str|repr|dict|future|version|pycache|proto|tests)$/;
+/** Names from Python, JavaScript and C that look exactly like bold words. */
+const specialNames = /^(?:init|main|name|file|all|str|repr|dict|slots|future|version|pycache|proto|tests|FILE|LINE)$/;
+
+/**
+ * Length, width and height.
+ *
+ *     '‸' "长*宽*高" → '长\*宽\*高‸'
+ *     '‸' "很*高*的" → '很*高*的‸'
+ */
+const isChineseSize = (before: string, text: string): boolean =>
+  /[长宽高]度?$|\d/.test(before) && /^[长宽高深厚]度?(?:$|\d)/.test(text);
 
 function isWrongOpening({ before, text, after }: Surroundings, allowsPartOfWord: boolean): boolean {
   // As in `COUNT(*)`, `==>`, `*/*`, `'*'` and `^_^`.
   if (/^[)\]},;]|^>\s|^\/.*\/$|^[./:\\-]+$/.test(text) || /^(['"^-])\1/.test(before.slice(-1) + text.charAt(0)))
     return true;
   const isAfterNumber = /\d$/.test(before);
-  if (isUnspaced(text)) return isAfterNumber && !allowsPartOfWord;
+  if (isUnspaced(text)) return (isAfterNumber || isChineseSize(before, text)) && !allowsPartOfWord;
   if (endsInWord.test(before)) return !allowsPartOfWord || !isOneWord(text) || isAfterNumber || /^\d/.test(after);
   return endsInSymbol.test(before) && (!allowsPartOfWord || /^[\w(]/.test(after));
 }

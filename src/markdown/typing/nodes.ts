@@ -82,6 +82,13 @@ export function isInCode(state: EditorState, position: number): boolean {
   return (nodeAround(state, position, -1, boxNodes) ?? nodeAround(state, position, 1, boxNodes)) !== null;
 }
 
+/** Until their closing dashes are typed, properties parse as a rule with text below it. */
+export function isInUnclosedProperties(state: EditorState, position: number): boolean {
+  if (nodeAround(state, 0, 1, ['HorizontalRule']) === null) return false;
+  const before = state.sliceDoc(0, position);
+  return /^---\n[^\s:]+:/.test(before) && !before.includes('\n\n');
+}
+
 /**
  * Whether Markdown has no effect at a position: in code, a formula, front matter or a URL. The end position only counts
  * for blocks.

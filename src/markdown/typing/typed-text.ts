@@ -15,7 +15,7 @@ import { kindOf, nameOf } from '../node-kinds.ts';
 import { blankLineAbove, maxRounds, protectionsOf } from './accidental-marks.ts';
 import { mapEscapes } from './added-escapes.ts';
 import { editOf, isEvent } from './key-edit.ts';
-import { continuesWord, isParsed, nodeAround } from './nodes.ts';
+import { continuesWord, isInUnclosedProperties, isParsed, nodeAround } from './nodes.ts';
 import { Rewrite } from './rewrite.ts';
 import { parsedNoteOf, syntaxTree } from './syntax.ts';
 import { isJustTyped, typingState } from './typing-state.ts';
@@ -41,12 +41,15 @@ const mapped = ({ escapes, closings }: Provisional, map: (positions: readonly nu
 const provisionalField = StateField.define<Provisional>({
   create: () => nothing,
   update(before, transaction) {
-    const { changes, effects, newSelection, selection } = transaction;
+    const { changes, effects, newDoc, newSelection, selection } = transaction;
     const relative = effects.find((effect) => effect.is(setProvisional))?.value;
     if (relative !== undefined) return mapped(relative, (all) => all.map((at) => at + newSelection.main.head));
     const isTyping = ['input.type', 'input.room', 'delete.backward'].some((event) => transaction.isUserEvent(event));
     const hasMoved = selection !== undefined && !isTyping && transaction.annotation(Transaction.remote) !== true;
-    return hasMoved ? nothing : mapped(before, (all) => mapEscapes(all, changes));
+    if (hasMoved) return nothing;
+    // Only the cursor's line is decided anew, and a colleague may have split it.
+    const { from } = newDoc.lineAt(newSelection.main.head);
+    return mapped(before, (all) => mapEscapes(all, changes).filter((at) => at >= from));
   },
 });
 
@@ -64,6 +67,7 @@ function protectTyped(transaction: Transaction): TransactionSpec | null {
   const { startState, changes } = transaction;
   const isFormatting = startState.field(typingState).styles.length > 0;
   if (continuesWord(transaction) || isFormatting || editOf(transaction)?.text.includes('\n') === true) return null;
+  if (isInUnclosedProperties(startState, startState.selection.main.head)) return null;
   const typed = transaction.state;
   const rewrite = new Rewrite(typed, []);
   const provisional = escapesIn(typed);
@@ -102,7 +106,8 @@ function isBeingTyped(node: SyntaxNode, start: EditorState, back: ChangeDesc): b
   const from = back.mapPos(node.from, 1);
   const earlier = nodeAround(start, from, 1, [nameOf(node)]);
   if (earlier?.from !== from) return true;
-  if (kindOf(node).place === 'mark') return isJustTyped(start, earlier.to);
+  // A line's mark is judged until the first character after its space.
+  if (kindOf(node).place === 'mark') return isJustTyped(start, earlier.to) || isJustTyped(start, earlier.to + 1);
   return start.field(provisionalField).closings.includes(earlier.to - 1);
 }
 

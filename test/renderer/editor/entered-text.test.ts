@@ -1,4 +1,5 @@
 /** What typing and pasting make of text that is, or only resembles, Markdown. `everyday-text.test.ts` has many more strings. */
+import { Transaction } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 import { insertPasted } from '../../../renderer/editor/paste/insertion.ts';
@@ -29,6 +30,7 @@ describe('numbers at the start of a line', () => {
     ['‸', '2. Yes\n5. No\n9. Later', '2. Yes\n5. No\n9. Later'],
     ['1. a\n2. b\n\n‸', '7. Juni', '1. a\n2. b\n\n7. Juni'],
     ['‸\n\n1. a', '7. Juni', '7. Juni\n\n1. a'],
+    ['‸\n\n1. a', '1. Mai', '1. Mai\n\n1. a'],
     ['- ‸', '7. Juni\n21. Juni', '•7. Juni\n•21. Juni'],
     ['- Due ‸', '21. Juni', '•Due 21. Juni'],
     ['‸', '# Plan\n\n7. Juni\n21. Juni', 'Plan\n\n7. Juni\n21. Juni'],
@@ -83,6 +85,19 @@ describe('symbols within words', () => {
     expect(changes.toJSON()).toEqual([state.doc.length, [0, ',']]);
   });
 
+  it('stay when a colleague splits the line before the next keystroke', () => {
+    const keyboard = Keyboard.at('‸').press('"2m*3m*4m and"');
+    const changes = { from: sourceOf(keyboard).indexOf('and'), insert: '\n' };
+    keyboard.dispatch({ changes, annotations: Transaction.remote.of(true), filter: false });
+    expect(shownBy(keyboard.press('" so."'))).toBe('2m*3m*4m \nand so.');
+  });
+
+  it('get no backslashes in properties that are not closed yet', () => {
+    const keyboard = Keyboard.at('‸').press('"---"', 'Enter', '"size: 2m*3m*4m"', 'Enter', '"key: "');
+    insertPlainText(keyboard.view, 'k7*Tent*42');
+    expect(sourceOf(keyboard.press('Enter', '"---"'))).toBe('---\nsize: 2m*3m*4m\nkey: k7*Tent*42\n---');
+  });
+
   it('do not hinder the formatting that follows them', () => {
     expect(Keyboard.at('‸').press('"2m*3m*4m **a** *b* $c$"').text).toBe('2m\\*3m\\*4m **a** *b* $c$‸');
   });
@@ -97,6 +112,25 @@ describe('symbols within words', () => {
     expect(Keyboard.at('k7*Tent*42 ‸\n\n1. a\n7. b').press('"is *it*."').text).toBe(
       'k7*Tent*42 is *it*.‸\n\n1. a\n7. b',
     );
+  });
+});
+
+describe('backslashes before symbols', () => {
+  const { raw } = String;
+
+  it.each([
+    raw`find -name \*.log -o -name \*.tmp`,
+    raw`expr 5 \* 3`,
+    raw`grep 'a\|b'`,
+    raw`grep "\[ERROR\]"`,
+    raw`¯\_(ツ)_/¯`,
+  ])('stay in %s', (text) => {
+    expect(shownBy(Keyboard.at('‸').press(`"${text}"`))).toBe(text);
+    expect(shownBy(paste('‸', text))).toBe(text);
+  });
+
+  it.each([raw`echo \$HOME`, raw`^\d+\.\d+\*$`])('stay in the pasted %s', (text) => {
+    expect(shownBy(paste('‸', text))).toBe(text);
   });
 });
 

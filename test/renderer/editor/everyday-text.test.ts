@@ -19,6 +19,7 @@ const paragraphs: readonly Place[] = [
   ['‸', '‸'],
   ['Dear Bo,\n‸\n\nEnd', 'Dear Bo,\n‸\n\nEnd'],
   ['1. Pack\n2. Drive\n\n‸', '1. Pack\n2. Drive\n\n‸'],
+  ['# Plan\n\n‸\n\n1. Pack', 'Plan\n\n‸\n\n1. Pack'],
   ['# Plan\n\n‸\n\n5. Pack', 'Plan\n\n‸\n\n5. Pack'],
 ];
 

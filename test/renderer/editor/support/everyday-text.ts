@@ -49,6 +49,8 @@ days*rate + km*fee
 2m*3m*4m
 120cm*60cm*75cm
 2米*3米*4米
+长*宽*高
+长2米*宽3米*高4米
 x**2 + y**2
 >5 kg
 ~10 min`),
@@ -85,6 +87,8 @@ export const passages = [
   '1. Mai\n1. Juni\n1. Juli',
   '2. Yes\n5. No\n9. Later',
   '7. Juni\n\n21. Juni\n\n3. Juli',
+  '+ 49 170 1234567',
+  '10\n+ 30\n+ 4',
   'Key a*b\nand c*d',
   'docker run \\\n--rm app',
 ];
