@@ -48,9 +48,8 @@
     else toast.show(t.lab.openMoment.invalid);
   }
 
-  /** A run of a student's program is kept only in its address. */
   function markAddress(address = location.href): void {
-    history.replaceState(practice.openedRun === null ? shownLink : null, '', address);
+    history.replaceState(shownLink, '', address);
   }
 
   /**

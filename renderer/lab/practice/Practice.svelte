@@ -18,6 +18,7 @@
   import Keys from '../keys/Keys.svelte';
   import { playerCommands, handleKey } from '../keys/commands.ts';
   import { tracedLegend } from '../legend.ts';
+  import { keepOpenedRun, keptOpenedRun } from './kept-runs.ts';
   import { isRequested, labCommands } from './lab-commands.ts';
   import OpenMoment from './OpenMoment.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
@@ -87,20 +88,27 @@
 
   function showSimulation(): () => void {
     player = null;
+    keepOpenedRun(null);
     practice.enter();
     return () => practice.leave();
   }
 
   function showRun(opened: OpenedRun): () => void {
-    void readRun(opened).then((run) => {
-      if (practice.openedRun !== opened) return;
-      if (run !== null) player = new RunPlayer(run);
-      else {
-        practice.openedRun = null;
-        toast.show(t.checked.invalid);
-      }
-    });
+    void openRun(opened);
     return () => player?.pause();
+  }
+
+  async function openRun(opened: OpenedRun): Promise<void> {
+    const run = await readRun(opened);
+    const link = run && (await encodeRunLink(run));
+    if (practice.openedRun !== opened) return;
+    if (run === null) {
+      // Return to the run on the screen, if there is one.
+      practice.openedRun = player && keptOpenedRun();
+      return toast.show(t.checked.invalid);
+    }
+    keepOpenedRun(link);
+    player = new RunPlayer(run);
   }
 
   /** Pauses while a menu is open, so that messages do not arrive before the user has chosen. */

@@ -3,9 +3,11 @@ import { labBugIds } from '../../../src/simulation/lab/bugs.ts';
 import { decodeLink } from '../../../src/simulation/lab/link.ts';
 import { encodeMoment } from '../../../src/simulation/lab/moment.ts';
 import { rememberedInTab, rememberInTab } from '../../ui/window-memory.ts';
+import type { OpenedRun } from '../checked/read-run.ts';
 
 const currentKey = 'lab.run';
 const earlierKey = 'lab.earlier-runs';
+const openedKey = 'lab.opened-run';
 
 const bugExample = z.object({ bug: z.enum(labBugIds), mode: z.enum(['on', 'off', 'changed', 'challenge']) });
 /** A bug's example: with the bug `on` or `off`, `changed` by the user, or as a `challenge` to trigger the failure. */
@@ -52,6 +54,16 @@ export class KeptRuns {
     rememberInTab(earlierKey, this.#earlier);
     return !isReturn && displaced.length > 0;
   }
+}
+
+/** Keeps the link to the checked run that this tab shows. Pass null when it shows the simulation. */
+export function keepOpenedRun(link: string | null): void {
+  rememberInTab(openedKey, link);
+}
+
+export function keptOpenedRun(): OpenedRun | null {
+  const link = rememberedInTab(openedKey);
+  return typeof link === 'string' ? { link } : null;
 }
 
 /** Whether a run has the set-up of an earlier one, and begins with all its actions. */

@@ -23,7 +23,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { OpenedRun } from '../checked/read-run.ts';
 import { repairActions, restartLeaderActions, splitAction } from './composed-actions.ts';
 import { CourseProgress } from './course-progress.svelte.ts';
-import { KeptRuns, type BugExample, type KeptRun } from './kept-runs.ts';
+import { keptOpenedRun, KeptRuns, type BugExample, type KeptRun } from './kept-runs.ts';
 import { LabWorker } from './lab-worker.ts';
 import { openingSentence, sentenceFor, type NarrationStrings } from '../sentence.ts';
 import { applyFrame, type LabFrame, type LabRequest, type TaskState } from './session.ts';
@@ -81,7 +81,7 @@ export class PracticeState {
   /** The user's answer to the question of the current task. */
   prediction = $state<'yes' | 'no' | null>(null);
   /** The screen shows this run instead of the simulation. */
-  openedRun = $state.raw<OpenedRun | null>(null);
+  openedRun = $state.raw<OpenedRun | null>(keptOpenedRun());
   /** Called when an action was impossible, failed, discarded a part of the recording, or set the run aside. */
   onOutcome: (outcome: 'refused' | 'failed' | 'forked' | 'replaced') => void = () => undefined;
 
@@ -146,7 +146,7 @@ export class PracticeState {
   }
   /** Whether this tab has a run or a task to return to after a reload. */
   get hasWorkInTab(): boolean {
-    return this.#kept.current !== null || this.#progress.placeInTab !== null;
+    return this.openedRun !== null || this.#kept.current !== null || this.#progress.placeInTab !== null;
   }
   /** Whether a task has paused the simulation until the user acts. */
   get isWaiting(): boolean {

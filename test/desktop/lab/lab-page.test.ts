@@ -261,7 +261,17 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
     await page.getByTestId('open-moment').click();
     const buffer = Buffer.from(encodeRunFile({ ...exampleRun, seed: 4711 }));
     await page.getByTestId('run-file').setInputFiles({ name: 'other.raftrun', mimeType: 'application/json', buffer });
-    await page.getByTestId('run').filter({ hasText: '4711' }).waitFor();
+    const runFromFile = page.getByTestId('run').filter({ hasText: '4711' });
+    await runFromFile.waitFor();
+
+    // Neither a truncated link nor a reload, with the first run still in the address, takes the file's run away.
+    await page.getByTestId('menu-button').click();
+    await page.getByTestId('open-moment').click();
+    await page.getByTestId('moment-text').fill((await encodeRunLink(exampleRun)).slice(0, -10));
+    await page.getByTestId('moment-open').click();
+    await page.getByTestId('toast').waitFor();
+    await page.reload();
+    await runFromFile.waitFor();
     await page.close();
   });
 
