@@ -35,9 +35,8 @@ export class PlayState implements RunExtender {
     this.#toast = toast;
     this.#stages = $state.raw(stages);
     // The CLI knows only its latest run, which may be an undone one, or a replay that a syntax error has cut short.
-    const stored = storedVersions();
-    const last = stored.pop();
-    this.#earlier = stored;
+    const { earlier, last } = storedVersions();
+    this.#earlier = earlier;
     this.#version = $state.raw(last?.version ?? { run, original: run, codeVersion, remark: null });
     this.#codeVersion = $state(codeVersion);
     this.player = new RunPlayer(this.run, this);

@@ -34,32 +34,36 @@ export function limitVersions(versions: readonly ShownVersion[]): readonly Shown
   return versions.filter((_, position) => position !== spare);
 }
 
-/** Stores the last version, and the earlier runs that it does not contain, as far as they fit. */
+const entrySchema = z.object({ run: z.unknown(), original: z.unknown(), codeVersion: z.string(), step: z.number() });
+type Entry = z.infer<typeof entrySchema>;
+
+/** Stores the last version, and the earlier runs that it does not contain. Null stands for one that does not fit. */
 export function storeVersions(versions: readonly ShownVersion[]): void {
-  const stored: z.infer<typeof schema> = [];
+  const stored: (Entry | null)[] = [];
   let length = 0;
   for (const { version, step } of versions.filter((_, position) => !isInNext(versions, position)).reverse()) {
     const { run, original, codeVersion } = version;
     const entry = { run, original: original === run ? null : original, codeVersion, step };
     const added = JSON.stringify(entry).length;
-    if (length + added > maxStoredLength) continue;
-    length += added;
-    stored.unshift(entry);
+    const fits = length + added <= maxStoredLength;
+    if (fits) length += added;
+    stored.unshift(fits ? entry : null);
   }
   rememberInTab(key, stored);
 }
 
-const schema = z.array(
-  z.object({ run: z.unknown(), original: z.unknown(), codeVersion: z.string(), step: z.number() }),
-);
+/** Returns what this tab stored before a reload. `last` is null if the version on the screen could not be stored. */
+export function storedVersions(): { earlier: ShownVersion[]; last: ShownVersion | null } {
+  const entries = z.array(z.nullable(entrySchema)).safeParse(rememberedInTab(key)).data ?? [];
+  const versions = entries.map((entry) => entry && versionOf(entry));
+  return { earlier: versions.slice(0, -1).filter((each) => each !== null), last: versions.at(-1) ?? null };
+}
 
-/** Returns what this tab stored before a reload, oldest first. */
-export function storedVersions(): ShownVersion[] {
-  return (schema.safeParse(rememberedInTab(key)).data ?? []).flatMap(({ codeVersion, step, ...runs }) => {
-    const run = parseCheckedRun(runs.run);
-    if (run === null) return [];
-    return { version: { run, original: parseCheckedRun(runs.original) ?? run, codeVersion, remark: null }, step };
-  });
+function versionOf(entry: Entry): ShownVersion | null {
+  const run = parseCheckedRun(entry.run);
+  if (run === null) return null;
+  const original = parseCheckedRun(entry.original) ?? run;
+  return { version: { run, original, codeVersion: entry.codeVersion, remark: null }, step: entry.step };
 }
 
 function isInNext(versions: readonly ShownVersion[], position: number): boolean {

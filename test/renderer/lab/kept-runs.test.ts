@@ -63,12 +63,18 @@ describe('a run of a student’s program', () => {
 
   it('survives a reload after a new run has replaced it', () => {
     storeVersions([shown(empty), shown(exampleRun), shown(empty)]);
-    expect(storedVersions()).toEqual([shown(exampleRun), shown(empty)]);
+    expect(storedVersions()).toEqual({ earlier: [shown(exampleRun)], last: shown(empty) });
   });
 
   it('survives a reload after a syntax error has cut its replay short', () => {
     storeVersions([shown(exampleRun), shown(empty, exampleRun)]);
-    expect(storedVersions()).toEqual([shown(empty, exampleRun)]);
+    expect(storedVersions()).toEqual({ earlier: [], last: shown(empty, exampleRun) });
+  });
+
+  it('is not replaced by an earlier one if it is too large to store', () => {
+    const large = { ...exampleRun, steps: Array.from({ length: 10_000 }, () => exampleRun.steps.at(-1)!) };
+    storeVersions([shown(exampleRun), shown(large)]);
+    expect(storedVersions()).toEqual({ earlier: [shown(exampleRun)], last: null });
   });
 
   it('outlasts the limit of Undo', () => {
