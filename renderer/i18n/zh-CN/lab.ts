@@ -123,7 +123,7 @@ export const labZhCN: typeof labEn = {
   continue: '从这里继续',
   forked: '已从这里继续。',
   replaced: '已开始新的运行。',
-  return: '回到之前',
+  return: '回到之前的运行',
   failed: '模拟无法继续。你的笔记不受影响。请选择一节课重新开始。',
   refused: '当前无法执行此操作。',
 

@@ -20,24 +20,24 @@
 
   const scrollCardToTop = ({ parentElement }: HTMLElement): void => parentElement?.scrollTo(0, 0);
 
+  function explanationOf(violation: SafetyViolation): string {
+    const { lab } = i18n.messages;
+    const guarantee = brokenGuarantees[violation.kind];
+    const parts = [t.brokenRule(lab.safety[guarantee]), violationSentence(violation, lab), t.whyItMatters[guarantee]];
+    return parts.reduce(lab.checked.sentences);
+  }
+
   function choose(bug: LabBugId): void {
     practice.beginExample({ bug, mode: example.mode === 'challenge' ? 'challenge' : 'on' });
   }
 </script>
-
-{#snippet brokenRule(violation: SafetyViolation)}
-  {const guarantee = $derived(brokenGuarantees[violation.kind])}
-  {t.brokenRule(i18n.messages.lab.safety[guarantee])}
-  {violationSentence(violation, i18n.messages.lab)}
-  {t.whyItMatters[guarantee]}
-{/snippet}
 
 <div>
   <!-- First, because a phone shows only the top of the card. -->
   {#if isWon && harm !== undefined}
     <p class="result" role="status" data-testid="challenge-won" {@attach scrollCardToTop}>
       <b>{t.won}</b>
-      {@render brokenRule(harm)}
+      {explanationOf(harm)}
     </p>
     <button type="button" class="button primary" data-testid="challenge-copy" onclick={oncopy}>{t.handIn}</button>
   {/if}
@@ -48,7 +48,7 @@
     <p><b>{words.mistake}</b> {isWon ? '' : t.goal}</p>
   {:else if example.mode === 'changed'}
     <p data-testid="bug-changed"><b>{words.mistake}</b> {t.changed}</p>
-    {#if harm !== undefined}<p class="result broken" role="status">{@render brokenRule(harm)}</p>{/if}
+    {#if harm !== undefined}<p class="result broken" role="status">{explanationOf(harm)}</p>{/if}
     <button type="button" class="button soft" onclick={() => practice.beginAgain()}>{t.backToExample}</button>
   {:else}
     <Segments
