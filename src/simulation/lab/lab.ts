@@ -125,10 +125,6 @@ export class Lab {
     return this.broken !== null || this.nowMs >= maxLabMs;
   }
 
-  get hasHarm(): boolean {
-    return this.harms !== null && this.harms.found.length > 0;
-  }
-
   /** Runs all events up to this time. */
   advance(toMs: number): void {
     const untilMs = Math.min(toMs, maxLabMs);

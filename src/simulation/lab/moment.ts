@@ -54,7 +54,7 @@ export function encodeMoment({ seed, members, actions, atMs, ...options }: LabMo
   return [...encodeOptions(options), members, seed, atMs, ...actions.map(encodeAction)].join(';');
 }
 
-export function encodeAction({ atMs, action }: TimedLabAction): string {
+function encodeAction({ atMs, action }: TimedLabAction): string {
   return `${fieldsOf(action).join(',')}@${atMs}`;
 }
 
