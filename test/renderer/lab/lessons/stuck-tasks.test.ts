@@ -17,8 +17,10 @@ class Attempt {
   task: TaskState;
   wasEverStuck = false;
   readonly #session = new LabSession(cores);
+  readonly #looksAhead: boolean;
 
-  constructor(lesson: string, position: number) {
+  constructor(lesson: string, position: number, { looksAhead = true } = {}) {
+    this.#looksAhead = looksAhead;
     const frame = this.#session.handle({ type: 'begin', from: lesson, position });
     this.view = applyFrame(null, frame);
     this.task = frame.task!;
@@ -29,7 +31,7 @@ class Attempt {
     this.view = applyFrame(this.view, frame);
     this.task = frame.task!;
     this.wasEverStuck ||= this.task.isStuck;
-    return frame.needsLookAhead ? this.request({ type: 'look-ahead' }) : this;
+    return frame.needsLookAhead && this.#looksAhead ? this.request({ type: 'look-ahead' }) : this;
   }
 
   act(...actions: readonly LabAction[]): this {
@@ -71,6 +73,9 @@ describe('a task says that it is stuck', () => {
 });
 
 describe('a prediction', () => {
+  /** Looking ahead is slow, and happens in copies of the run. The first test shows that it changes no answer. */
+  const quickAttempt = (lesson: string, position: number): Attempt =>
+    new Attempt(lesson, position, { looksAhead: false });
   const questions = lessons.flatMap(({ id, tasks }) =>
     tasks.flatMap((task, position) => (task.prediction === undefined ? [] : [{ id, position, task }])),
   );
@@ -83,7 +88,7 @@ describe('a prediction', () => {
   // In figure 8, Eli times out even without help.
   it.each(questions.filter(({ task }) => task.id !== 'replace-entry'))(
     'in $id, $task.id is not judged if the student only presses Play',
-    ({ id, position }) => expect(new Attempt(id, position).wait(1_200).task.answer).toBeNull(),
+    ({ id, position }) => expect(quickAttempt(id, position).wait(1_200).task.answer).toBeNull(),
   );
 
   it.each<[string, number, LabAction]>([
@@ -92,7 +97,7 @@ describe('a prediction', () => {
     ['different-logs', 1, { type: 'time-out', member: dee }],
     ['older-term', 0, { type: 'time-out', member: bo }],
   ])('in %s, task %i, is not judged after %j instead', (lesson, position, action) => {
-    expect(new Attempt(lesson, position).act(action).wait(400).task.answer).toBeNull();
+    expect(quickAttempt(lesson, position).act(action).wait(400).task.answer).toBeNull();
   });
 });
 
