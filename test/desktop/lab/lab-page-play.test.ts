@@ -1,38 +1,18 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { buildIfNeeded } from '../../../build/build.ts';
-import { outputDirectory, projectDirectory } from '../../../build/project.ts';
+import { projectDirectory } from '../../../build/project.ts';
 import { englishIn } from '../../check/support/english.ts';
 import { figure8 } from '../../check/support/figure-8.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import { patienceMs } from '../support/desktop.ts';
-
-const model = pathToFileURL(join(projectDirectory, 'test', 'check', 'support', 'model-process.ts')).href;
-const sourceWith = (...mistakes: string[]): string =>
-  `process.argv.push(...${JSON.stringify(mistakes)}); await import(${JSON.stringify(model)});`;
+import { sourceWith, startPlay } from '../support/play.ts';
 
 async function openPlay(source: string, ...options: string[]): Promise<{ page: Page; program: string }> {
-  await buildIfNeeded(['command']);
-  const folder = mkdtempSync(join(tmpdir(), 'raftpad-student-'));
-  const program = join(folder, 'raft.mjs');
-  writeFileSync(program, source);
-  const args = [join(outputDirectory, 'command.cjs'), 'check', '--play', ...options, '--', process.execPath, program];
-  const command = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
-  const ended = once(command, 'exit');
+  const { address, program } = await startPlay(source, ...options);
   const browser = await chromium.launch({ executablePath: process.env['RAFTPAD_BROWSER']! });
-  onTestFinished(async () => {
-    command.kill();
-    await Promise.all([ended, browser.close()]);
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  });
-  const [address] = await once(createInterface({ input: command.stdout }), 'line');
+  onTestFinished(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce', locale: 'en' });
   page.setDefaultTimeout(patienceMs);
   await page.goto(address);
@@ -135,6 +115,11 @@ it(
       '--stage',
       'elections',
     );
+    // A replay without steps gets no verdict. It has ended once it can be undone and repeated.
+    await page.getByTestId('play-replay').click();
+    for (const id of ['play-undo', 'play-replay']) await page.locator(`[data-testid=${id}]:enabled`).waitFor();
+    expect(await page.getByTestId('play-verdict').count()).toBe(0);
+
     for (const move of ['time-out Ana', 'time-out Bo', 'Bo>Ana']) await perform(page, move);
     expect(await page.getByTestId('run-ignored').allInnerTexts()).toEqual([
       'Nothing happened. Write the onElectionTimeout handler.',

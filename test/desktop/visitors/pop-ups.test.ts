@@ -3,14 +3,18 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { outputDirectory, projectDirectory } from '../../../build/project.ts';
 import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { story } from '../../support/story.ts';
 import { editorView, lanAddress, type Phone } from '../support/phone.ts';
+import { sourceWith, startPlay } from '../support/play.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 import { addNote, screenshot, setUpPhones, share } from '../support/visits.ts';
 
 const desktop = setUpDesktop();
 const startPhone = setUpPhones();
 
-const viewports = [
+type Viewport = Readonly<{ width: number; height: number }>;
+const viewports: readonly Viewport[] = [
   { width: 360, height: 640 },
   { width: 640, height: 360 },
 ];
@@ -18,18 +22,34 @@ const viewports = [
 const wonChallenge = 'double-vote;paper;5;1;400;cut,2,3@5;time-out,2@5;time-out,3@5';
 const lab = pathToFileURL(join(outputDirectory, 'lab', 'index.html')).href;
 
-it.for(viewports)(
-  'every pop-up of the lab and the visitor page is inside a viewport of $width × $height',
-  { tags: ['browser', 'linux'] },
-  async (viewport) => {
-    const phone = await startPhone();
-    await openLabPopUps(phone, viewport);
-    await openVisitorPopUps(phone, viewport);
-    expect(phone.errors).toEqual([]);
+it(
+  'every pop-up of the lab and the visitor page is inside a viewport of 360 × 640 and 640 × 360',
+  { ...story, tags: ['browser', 'linux'] },
+  async () => {
+    const [members, play] = await Promise.all([
+      desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]),
+      startPlay(sourceWith()),
+    ]);
+    const ana = members[0]!;
+    const phones = await Promise.all(
+      viewports.map(async (viewport) => {
+        const phone = await startPhone();
+        await openLabPopUps(phone, viewport);
+        await openPlayPopUps(phone, play.address);
+        await openVisitorPopUps(phone, viewport, ana);
+        return phone;
+      }),
+    );
+    await ana.end('SIGKILL');
+    for (const phone of phones) await typeAtEnd(phone, ' nine');
+    for (const phone of phones) {
+      await openAndClose(phone, 'waiting', tap(phone, 'show-waiting'));
+      expect(phone.errors).toEqual([]);
+    }
   },
 );
 
-async function openLabPopUps(phone: Phone, viewport: { width: number; height: number }): Promise<void> {
+async function openLabPopUps(phone: Phone, viewport: Viewport): Promise<void> {
   await phone.scan(`${lab}#${wonChallenge}`);
   await phone.page.setViewportSize(viewport);
   await expectInside(phone, 'won', '[data-testid=challenge-won] b');
@@ -57,14 +77,32 @@ async function openLabPopUps(phone: Phone, viewport: { width: number; height: nu
   await expectInside(phone, 'lab-toast', '.toast');
 }
 
-async function openVisitorPopUps(phone: Phone, viewport: { width: number; height: number }): Promise<void> {
-  const ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;
+async function openPlayPopUps(phone: Phone, address: string): Promise<void> {
+  await phone.page.goto(address);
+  const member = (): Promise<void> => phone.get('lab-member').first().press('Enter');
+  const popUps: Record<string, () => Promise<void>> = {
+    member,
+    links: () => member().then(tap(phone, 'fault-lines')),
+    link: () => phone.get('lab-link').first().dispatchEvent('click'),
+    'new-run': tap(phone, 'play-new'),
+    menu: tap(phone, 'menu-button'),
+    keys: tap(phone, 'menu-button', 'lab-keys'),
+    open: tap(phone, 'menu-button', 'open-moment'),
+  };
+  for (const [name, open] of Object.entries(popUps)) await openAndClose(phone, `play-${name}`, open);
+  await tap(phone, 'menu-button', 'copy-moment')();
+  await expectInside(phone, 'play-toast', '.toast');
+  await phone.page.close();
+}
+
+async function openVisitorPopUps(phone: Phone, viewport: Viewport, ana: MemberProcess): Promise<void> {
   const { name } = await ana.call('images.add', { path: join(projectDirectory, 'build', 'icons', 'icon.png') });
   const picture = attachmentMarkdown(name, 'Logo').replace(']', '|64]');
-  await addNote(ana, 'Trip', `Bring {==tea==}{>>Green?<<}\n\n${picture}\n\nWe leave from the station at`);
+  const title = `Trip ${viewport.width}`;
+  await addNote(ana, title, `Bring {==tea==}{>>Green?<<}\n\n${picture}\n\nWe leave from the station at`);
   await phone.scan((await share(ana, { scope: { type: 'all' }, access: 'write' })).url, 'Mia');
   await phone.page.setViewportSize(viewport);
-  await phone.get('note-item').tap();
+  await phone.get('note-item').filter({ hasText: title }).tap();
 
   await openAndClose(phone, 'name', tap(phone, 'preferences'));
   await openAndClose(phone, 'copy', tap(phone, 'save-copy'));
@@ -82,22 +120,15 @@ async function openVisitorPopUps(phone: Phone, viewport: { width: number; height
   await expectInside(phone, 'toast', '.toast');
   await openAndClose(phone, 'closed-threads', tap(phone, 'review-button', 'show-closed-threads'));
 
-  const typeAtEnd = (text: string) => async (): Promise<void> => {
-    await phone.page.evaluate(`{
-      const view = ${editorView};
-      view.focus();
-      view.dispatch({ selection: { anchor: view.state.doc.length }, scrollIntoView: true });
-    }`);
-    await phone.type(text);
-  };
   await openAndClose(phone, 'calendar', async () => {
-    await typeAtEnd(' @')();
+    await typeAtEnd(phone, ' @');
     await phone.page.getByRole('option', { name: 'Pick a date' }).tap();
   });
-  for (const [name, text] of Object.entries({ people: ' @', insert: '\n/' }))
-    await openAndClose(phone, name, typeAtEnd(text), '.cm-tooltip-autocomplete');
+  // Visitors get no list of tags, so `#` completes nothing.
+  for (const [name, text] of Object.entries({ people: ' @', insert: '\n/', notes: ' [[' }))
+    await openAndClose(phone, name, () => typeAtEnd(phone, text), '.cm-tooltip-autocomplete');
   await openAndClose(phone, 'returned', async () => {
-    await typeAtEnd('')();
+    await typeAtEnd(phone, '');
     await phone.page.keyboard.insertText(' %% soup');
     await phone.get('show-returned').tap();
   });
@@ -105,6 +136,15 @@ async function openVisitorPopUps(phone: Phone, viewport: { width: number; height
     await phone.get('picture').locator('img').waitFor();
     await phone.get('picture').dblclick();
   });
+}
+
+async function typeAtEnd(phone: Phone, text: string): Promise<void> {
+  await phone.page.evaluate(`{
+    const view = ${editorView};
+    view.focus();
+    view.dispatch({ selection: { anchor: view.state.doc.length }, scrollIntoView: true });
+  }`);
+  await phone.type(text);
 }
 
 function tap(phone: Phone, ...testIds: string[]): () => Promise<void> {
