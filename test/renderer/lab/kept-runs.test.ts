@@ -72,7 +72,7 @@ describe('a run of a student’s program', () => {
   });
 
   it('is not replaced by an earlier one if it is too large to store', () => {
-    const large = { ...exampleRun, steps: Array.from({ length: 10_000 }, () => exampleRun.steps.at(-1)!) };
+    const large = { ...exampleRun, steps: Array.from({ length: 50_000 }, () => exampleRun.steps.at(-1)!) };
     storeVersions([shown(exampleRun), shown(large)]);
     expect(storedVersions()).toEqual({ earlier: [shown(exampleRun)], last: null });
   });
