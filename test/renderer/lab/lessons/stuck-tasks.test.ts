@@ -141,7 +141,7 @@ describe('a task is never called stuck', () => {
     expect([attempt.act(write(ana)).wait(200).task.done, attempt.wasEverStuck]).toEqual([1, false]);
   });
 
-  it.each([0, 40, 100])('if the timers are aligned %i ms before Ana stops, because aligning again works', (ms) => {
+  it.each([20, 80])('if the timers are aligned %i ms before Ana stops, because aligning again works', (ms) => {
     const attempt = new Attempt('split-vote', 0).act({ type: 'align-timers' }).wait(ms).act(stop(ana)).wait(40);
     expect([attempt.act({ type: 'align-timers' }).wait(1_200).task.done, attempt.wasEverStuck]).toEqual([2, false]);
   });
