@@ -89,8 +89,6 @@ export const editorFiles = [
   'undisturbed-writing',
   'writing-aids',
 ].map((name) => `test/desktop/editor/${name}.test.ts`);
-/** The editor tests whose keys and selections differ on a Mac. The thorough run emulates a Mac for the others too. */
-export const macFiles = editorFiles.filter((file) => /\/(editor|formatting|hidden-text|shared-editing)\./.test(file));
 export const quickLanFiles = ['test/lan/joining.test.ts'];
 
 /** Returns the test files in the folders that match a glob, with `/` as the separator on every platform. */

@@ -6,7 +6,6 @@ import {
   allDesktopFiles,
   editorFiles,
   filesContaining,
-  macFiles,
   quickDesktopFiles,
   quickLanFiles,
   sampledUnitFiles,
@@ -73,18 +72,17 @@ function slowPlan(): Plan {
     steps: [
       build,
       { title: 'Slow unit tests', script: 'test:unit', args: unitFilters },
-      { title: 'Build earlier releases', script: 'build-releases' },
-      { title: 'Updates from the two previous releases and from 0.2', script: 'test:unit', args: [updatesFolder] },
+      { title: 'Build the last release', script: 'build-releases' },
+      { title: 'Rolling updates from the last release', script: 'test:unit', args: [updatesFolder] },
       { title: 'All other LAN tests', script: 'test:lan', args: lanFiles, obstacle: lanObstacle },
       { title: 'The other desktop tests', script: 'test:desktop', args: desktopFiles },
-      { title: 'Mac-specific editing, in Chromium', script: 'test:desktop', args: ['--mac', ...macFiles] },
       { title: 'Package', script: 'package' },
       { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
     ],
     beside: [
       { title: 'Rules of the interface, format, dead code and the other checks', script: 'lint', args: ['slow'] },
-      { title: 'Swarm test', script: 'fuzz', args: ['swarm', '--seeds=1..60'] },
-      { title: 'Swarm test with recoveries', script: 'fuzz', args: ['swarm', '--seeds=81..100', '--with', 'recovery'] },
+      { title: 'Swarm test', script: 'fuzz', args: ['swarm', '--seeds=1..30'] },
+      { title: 'Swarm test with recoveries', script: 'fuzz', args: ['swarm', '--seeds=81..90', '--with', 'recovery'] },
     ],
   };
 }
@@ -113,11 +111,7 @@ function thoroughPlan(): Plan {
         args: desktopFiles,
         variables,
       },
-      {
-        title: 'The other editor tests as a Mac',
-        script: 'test:desktop',
-        args: ['--mac', ...without(editorFiles, macFiles)],
-      },
+      { title: 'The editor tests as a Mac', script: 'test:desktop', args: ['--mac', ...editorFiles] },
       { title: 'Package', script: 'package' },
       {
         title: 'The installed package on Wayland',

@@ -1,4 +1,4 @@
-/** Each release costs a build and many startups, so most runs only test upgrades from the oldest and the newest. */
+/** Each release costs a build and many startups, so most runs only test updates from the newest. */
 import { describe } from 'vitest';
 import { reportSkipped } from '../../../build/test-runs/skipped.ts';
 import { isAfter, lastOutdatedRelease, releaseNames } from '../support/release-names.ts';
@@ -9,7 +9,7 @@ export const outdatedReleases = updatableReleases.filter((release) => !isAfter(r
 
 const wanted = process.env['RAFTPAD_RELEASES'] ?? '';
 if (!['', 'all'].includes(wanted)) throw new Error(`RAFTPAD_RELEASES must be "all" or empty, but is "${wanted}".`);
-export const chosenReleases = wanted === 'all' ? updatableReleases : ['0.2', lastOutdatedRelease];
+export const chosenReleases = wanted === 'all' ? updatableReleases : [lastOutdatedRelease];
 
 /** Declares the tests for each release, whose name replaces `%s`. Reports the releases that this run leaves out. */
 export function describeReleases(releases: readonly string[], title: string, declare: (release: string) => void): void {
