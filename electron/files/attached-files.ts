@@ -41,7 +41,7 @@ export async function savePng(
 ): Promise<string | null> {
   const fileName = `${safeFileName(name) || 'Raftpad'}.png`;
   const file = await askWhereToSave(window, {
-    title: messages.saveAttachment,
+    title: messages.saveImage,
     fileName,
     folder: 'downloads',
     typeName: 'PNG',
