@@ -62,7 +62,7 @@ export function noteHtml(note: ParsedNote, target: HtmlTarget, places = linkAnch
 export type Inclusion = 'none' | 'content' | 'element';
 
 /** A passage to render in the context of its note. */
-export interface NotePart {
+export interface RenderedPart {
   readonly note: ParsedNote;
   readonly content: SourceRange;
   /** The outermost blocks that the passage touches. */
@@ -73,7 +73,7 @@ export interface NotePart {
   numberOf(item: SyntaxNode): number | null;
 }
 
-export function partHtml(part: NotePart, target: HtmlTarget): string {
+export function partHtml(part: RenderedPart, target: HtmlTarget): string {
   return new HtmlWriter(part.note, target, [], part).write();
 }
 
@@ -146,7 +146,7 @@ class HtmlWriter {
   /** The anchors of link targets, keyed by range. */
   readonly #anchors = new Map<string, string[]>();
   /** Absent for a whole note. */
-  readonly #part: NotePart | undefined;
+  readonly #part: RenderedPart | undefined;
   #usedDefinitions: ReadonlySet<number> | undefined;
   readonly #open = new OpenElements();
   readonly #hasRightToLeft: boolean;
@@ -156,7 +156,7 @@ class HtmlWriter {
   #linkEnd = 0;
   #addressesLength = 0;
 
-  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkAnchor[], part?: NotePart) {
+  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkAnchor[], part?: RenderedPart) {
     this.#note = note;
     this.#target = target;
     this.#part = part;

@@ -2,7 +2,7 @@ import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { isGeneratedId, usedDefinitionsOf } from '../../../src/markdown/exported-parts.ts';
-import type { NotePart, Inclusion } from '../../../src/markdown/html.ts';
+import type { RenderedPart, Inclusion } from '../../../src/markdown/html.ts';
 import { imageNodes, isOneOf, itemsAndQuotes, kindOf, nameOf } from '../../../src/markdown/node-kinds.ts';
 import { linkTextOf, ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
@@ -12,7 +12,7 @@ import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
 export const overlaps = (a: SourceRange, b: SourceRange): boolean => a.from < b.to && b.from < a.to;
 
 /** A passage within its parsed note, which decides its numbers, its styles and where its links lead. */
-export class SelectedPart implements NotePart {
+export class SelectedPart implements RenderedPart {
   readonly state: EditorState;
   readonly note: ParsedNote;
   readonly range: SourceRange;

@@ -11,7 +11,7 @@ import {
   maxRounds,
   protectionsOf,
 } from '../../../src/markdown/typing/accidental-marks.ts';
-import type { Arrival, Protection } from '../../../src/markdown/typing/accidental-marks.ts';
+import type { EnteredText, Protection } from '../../../src/markdown/typing/accidental-marks.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInUnclosedProperties, isLiteralAt, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
@@ -23,7 +23,7 @@ import { escapeWindowsPaths } from './windows-paths.ts';
 /** A heading (unlike a shell comment, before a blank line), a fence, a table, or a link with an address. */
 const signOfMarkdown = /(?:^|\n\n)#{1,6} .+\n\n|^(?:```|#{2,6} |\|? ?:?-{3,}:? ?\|)|\]\(\w+:/m;
 
-const pastedAs = StateEffect.define<Arrival['type']>();
+const pastedAs = StateEffect.define<EnteredText['type']>();
 
 export function insertPlainText(target: InsertionTarget, text: string): void {
   const { state } = target;
@@ -50,7 +50,7 @@ function continuesSource(state: EditorState, text: string): boolean {
 }
 
 /** Escapes the text before it is inserted at the selection, so that the typing rules see only the formatting that it really has. */
-function protect(text: string, type: Arrival['type'], state: EditorState): string {
+function protect(text: string, type: EnteredText['type'], state: EditorState): string {
   const { from } = state.selection.main;
   let doc = Text.of(text.split('\n'));
   let note = ParsedNote.of(text);

@@ -8,7 +8,7 @@ import type { ParsedNote, SourceRange } from '../parsed-note.ts';
 import { accidentalPairMarks } from './accidental-pairs.ts';
 
 /** Describes the text that has just entered. */
-export interface Arrival {
+export interface EnteredText {
   /** Only nodes that touch this range are checked. */
   readonly range: SourceRange;
   /** Whether the text is responsible for a pair or a line's mark. */
@@ -27,22 +27,24 @@ export interface Protection {
 export const maxRounds = 5;
 
 /** Returns what to insert to keep the text as it was written. */
-export function protectionsOf(note: ParsedNote, arrival: Arrival): Protection[] {
+export function protectionsOf(note: ParsedNote, entered: EnteredText): Protection[] {
   const protections: Protection[] = [];
   /** The numbered lists with new items, keyed by their positions. */
   const lists = new Map<number, SyntaxNode>();
-  note.visitTouching(arrival.range, ({ name, node }) => {
-    if (name === 'BulletList') protections.push(...protectPlusSigns(node, note, arrival));
+  note.visitTouching(entered.range, ({ name, node }) => {
+    if (name === 'BulletList') protections.push(...protectPlusSigns(node, note, entered));
+    if (name === 'Entity' && entered.isNew(node)) protections.push(...protectEntity(node, note, entered));
     const isLineMark = isOneOf(name, ['ListMark', 'HeaderMark', 'QuoteMark']);
-    if (!(isLineMark || (kindOf(node).pair ?? 'symbol') !== 'symbol') || !arrival.isNew(node)) return;
+    if (!(isLineMark || (kindOf(node).pair ?? 'symbol') !== 'symbol') || !entered.isNew(node)) return;
     const list = name === 'ListMark' ? node.parent?.parent : null;
     if (list?.name === 'OrderedList') lists.set(list.from, list);
-    else if (name === 'HeaderMark') protections.push(...protectUnderline(node, note, arrival));
+    else if (name === 'HeaderMark')
+      protections.push(...protectUnderline(node, note, entered), ...protectComment(node, note, entered));
     else if (name === 'QuoteMark') protections.push(...protectComparison(node, note));
     else if (!isLineMark)
-      protections.push(...accidentalPairMarks(node, note, arrival.type === 'markdown').map(backslashAt));
+      protections.push(...accidentalPairMarks(node, note, entered.type === 'markdown').map(backslashAt));
   });
-  const all = [...protections, ...[...lists.values()].flatMap((list) => protectNumbers(list, note, arrival))];
+  const all = [...protections, ...[...lists.values()].flatMap((list) => protectNumbers(list, note, entered))];
   // Nested pairs share a run of marks.
   return [...new Map(all.map((each) => [each.from, each])).values()];
 }
@@ -70,10 +72,10 @@ export function blankLineAbove({ from }: SourceRange, note: ParsedNote): Protect
  *     '‸⏎1. a' "1. b" → '1. b‸⏎1. a'
  *     '‸' "03. Mai" → '03\. Mai‸'
  */
-function protectNumbers(list: SyntaxNode, note: ParsedNote, arrival: Arrival): Protection[] {
-  const { range, type } = arrival;
+function protectNumbers(list: SyntaxNode, note: ParsedNote, entered: EnteredText): Protection[] {
+  const { range, type } = entered;
   const all = listMarksOf(list);
-  const marks = all.filter((mark) => mark.to >= range.from && mark.from <= range.to && arrival.isNew(mark));
+  const marks = all.filter((mark) => mark.to >= range.from && mark.from <= range.to && entered.isNew(mark));
   const [first] = marks;
   if (first === undefined) return [];
   const start = all.indexOf(first);
@@ -123,14 +125,35 @@ export const isDay = ({ to }: SourceRange, note: ParsedNote): boolean => germanM
  *     'a⏎‸' "===" → 'a⏎\===‸'
  *     'a|b⏎‸' "--|--" → 'a|b⏎--|--‸'
  */
-function protectUnderline(mark: SyntaxNode, note: ParsedNote, arrival: Arrival): Protection[] {
+function protectUnderline(mark: SyntaxNode, note: ParsedNote, entered: EnteredText): Protection[] {
   const { parent } = mark;
   if (parent === null || !isOneOf(parent.name, underlinedHeadings)) return [];
-  if (arrival.type === 'typed' || mark.to - mark.from < 3) return [backslashAt(mark.from)];
+  if (entered.type === 'typed' || mark.to - mark.from < 3) return [backslashAt(mark.from)];
   const [title = '', , thirdLine] = note.slice(parent.from, mark.from).split('\n', 3);
   const isTitle = thirdLine === undefined && !/[.,;:!。，！]$/.test(title.trimEnd());
-  if (isTitle && parent.from >= arrival.range.from) return [];
+  if (isTitle && parent.from >= entered.range.from) return [];
   return note.textOf(mark).startsWith('-') ? blankLineAbove(mark, note) : [backslashAt(mark.from)];
+}
+
+/** In pasted lines, `#` starts a shell comment rather than a heading if it, or the line below, begins like a command. */
+function protectComment({ from }: SourceRange, note: ParsedNote, { range, type }: EnteredText): Protection[] {
+  if (type !== 'pasted' || !/(?:^|\n)$/.test(note.slice(from - 1, from))) return [];
+  const lines = note.slice(from, Math.min(from + 500, range.to));
+  const isAmongLines = from > range.from || lines.trimEnd().includes('\n');
+  return isAmongLines && /^# (?:[a-z]+\b|.*\n(?:# .*\n)*(?:[a-z]|\$ |\.?\/|[A-Z_]+=))/.test(lines)
+    ? [backslashAt(from)]
+    : [];
+}
+
+/**
+ * Within a word, an entity is part of a key or a query, unless it stands for a character that is hard to type.
+ *
+ *     '‸' "k9&amp;x" → 'k9\&amp;x‸'
+ *     '‸' "5&nbsp;kg" → '5&nbsp;kg‸'
+ */
+function protectEntity({ from, to }: SourceRange, note: ParsedNote, { type }: EnteredText): Protection[] {
+  const isInWord = /^\w&(?:amp|lt|gt|quot);$/.test(note.slice(from - 1, to));
+  return isInWord && type !== 'markdown' ? [backslashAt(from)] : [];
 }
 
 /**
@@ -139,11 +162,11 @@ function protectUnderline(mark: SyntaxNode, note: ParsedNote, arrival: Arrival):
  *     '‸' "+ 49 170" → '\+ 49 170‸'
  *     '‸' "+ a" Enter "2 b" → '+ a⏎+ 2 b‸'
  */
-function protectPlusSigns(list: SyntaxNode, note: ParsedNote, arrival: Arrival): Protection[] {
+function protectPlusSigns(list: SyntaxNode, note: ParsedNote, entered: EnteredText): Protection[] {
   const isSign = ({ from }: SourceRange): boolean => /^\+ \d/.test(note.slice(from, from + 3));
-  if (arrival.type === 'markdown' || !isSign(list)) return [];
+  if (entered.type === 'markdown' || !isSign(list)) return [];
   const marks = listMarksOf(list);
-  return marks.every((mark) => isSign(mark) && arrival.isNew(mark)) ? marks.map(({ from }) => backslashAt(from)) : [];
+  return marks.every((mark) => isSign(mark) && entered.isNew(mark)) ? marks.map(({ from }) => backslashAt(from)) : [];
 }
 
 /**

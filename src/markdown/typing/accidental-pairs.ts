@@ -33,7 +33,7 @@ export function accidentalPairMarks(node: SyntaxNode, note: ParsedNote, isMarkdo
   const around = surroundingsOf(node, note, node, node);
   // Undoing such a pair would change which text is in a remark.
   if (/%%|<!--|-->/.test(around.text)) return [];
-  if (name === 'InlineFormula' && isBetweenVariables(around))
+  if (name === 'InlineFormula' && (isBetweenVariables(around) || isInWindowsPath(node, note)))
     return node.getChildren('FormulaMark').flatMap(positionsIn);
   if (name === 'InlineCode' && isBetweenApostrophes(around)) return [from, to - 1];
   return isPlainBracket(name, around, isMarkdown) ? [from] : [];
@@ -44,6 +44,7 @@ export function accidentalPairMarks(node: SyntaxNode, note: ParsedNote, isMarkdo
  *
  *     '‸' "2m*3m*4m" → '2m\*3m\*4m‸'
  *     '‸' "x**2 + y**2" → 'x\*\*2 + y\*\*2‸'
+ *     '‸' "ab~~cd~~ef" → 'ab\~\~cd\~\~ef‸'
  *     '‸' "*Liebe Kolleg*innen*" → '*Liebe Kolleg\*innen*‸'
  *     '‸' "这是*重点*内容" → '这是*重点*内容‸'
  *     '‸' "un**believ**able" → 'un**believ**able‸'
@@ -54,9 +55,15 @@ function accidentalStyleMarks(node: SyntaxNode, note: ParsedNote, isMarkdown: bo
   const around = surroundingsOf(node, note, { from: open.from, to: close.to }, { from: open.to, to: close.from });
   const isDouble = open.to - open.from > 1;
   const isName = note.textOf(open) === '__' && specialNames.test(around.text);
-  const isOpeningWrong = isWrongOpening(around, isDouble || isMarkdown);
+  // People put the middle of a word in bold, but don't strike it out or highlight it.
+  const isMidWordLine =
+    /^[~=]/.test(note.textOf(open)) && startsWithWord.test(around.after) && !isUnspaced(around.text);
+  const isOpeningWrong = isWrongOpening(around, (isDouble && !isMidWordLine) || isMarkdown);
+  const isClosingWrong =
+    !isDouble &&
+    (isWrongClosing(around) || (!isMarkdown && isInKey(around.text, note.slice(close.to, close.to + reach))));
   const isBeforeExtension = /^\.[a-z\d]/.test(around.after) && note.textOf(close) !== '**';
-  if (!isName && !isOpeningWrong && !isBeforeExtension && (isDouble || !isWrongClosing(around))) return [];
+  if (!isName && !isOpeningWrong && !isBeforeExtension && !isClosingWrong) return [];
   // Within other formatting, a mark that is left over would pair up with the outer ones.
   const isNested = kindOf(node.parent ?? node).place === 'inline';
   const needsBoth = isName || isNested || (isOpeningWrong ? /^\S/.test(around.after) : isBeforeExtension);
@@ -92,15 +99,33 @@ function isWrongClosing({ text, after }: Surroundings): boolean {
 }
 
 /**
+ * Whether a word with a digit continues after the closing mark, with symbols that would not join two words.
+ *
+ *     '‸' "*Xy7*_k9_!q" → '*Xy7\*_k9\_!q‸'
+ *     '‸' "*B2B*-Kunden" → '*B2B*-Kunden‸'
+ */
+const isInKey = (text: string, rest: string): boolean =>
+  /^[!-~]+$/.test(text) && /^[_!?#$%&@+]+[a-z\d]/i.test(rest) && /\d/.test(text + rest);
+
+/**
+ * Hidden shares on a network end in a dollar sign.
+ *
+ *     '‸' "C:\c$\d$\x" → 'C:\c\$\d\$\x‸'
+ */
+const isInWindowsPath = ({ from }: SourceRange, note: ParsedNote): boolean =>
+  /\\[\w.-]+\$\\$/.test(note.slice(from - 80, from + 2));
+
+/**
  * A formula touches a word only as an ending or with TeX in it.
  *
  *     '‸' "PATH=$PATH:$HOME" → 'PATH=\$PATH:\$HOME‸'
+ *     '‸' "$A$B" → '\$A\$B‸'
  *     '‸' "the $n$th H$_2$O" → 'the $n$th H$_2$O‸'
  */
 function isBetweenVariables({ before, text, after }: Surroundings): boolean {
   if (/^\$_|\\[a-z]|\^|\b[a-z]_/i.test(text)) return false;
   if (text.startsWith('$$')) return endsInWord.test(before);
-  if (/^\$\p{L}\$$/u.test(text) && !endsInWord.test(before)) return false;
+  if (/^\$\p{L}\$$/u.test(text) && !endsInWord.test(before)) return /^\$[A-Z]\$[A-Z]/.test(text + after);
   return endsInWord.test(before) || /^[a-z_{(]/i.test(after) || /[/:@"]\$$/.test(text);
 }
 

@@ -44,19 +44,27 @@ describe('numbers at the start of a line', () => {
 });
 
 describe('symbols within words', () => {
-  it.each(['Tent 2m*3m*4m', 'Total days*rate + km*fee', 'Key k7*Tent*42', 'PATH=$PATH:$HOME/bin'])(
-    'stay in %s, also through an input method, and one undo removes them',
-    (text) => {
-      for (const keyboard of [
-        Keyboard.at('‸').press(`"${text}"`),
-        Keyboard.at('‸').press(`Compose:"${text}"`),
-        paste('‸', text),
-      ]) {
-        expect(shownBy(keyboard)).toBe(text);
-        expect(keyboard.press('Mod-z').text).toBe('‸');
-      }
-    },
-  );
+  it.each([
+    'Tent 2m*3m*4m',
+    'Total days*rate + km*fee',
+    'Key k7*Tent*42',
+    'PATH=$PATH:$HOME/bin',
+    'echo $A$B',
+    'Key: *Xy7*_k9_!q',
+    'Key ab~~cd~~ef',
+    'Key ab==cd==ef',
+    'Key a9&amp;x',
+    String.raw`\\nas\c$\d$\x`,
+  ])('stay in %s, also through an input method, and one undo removes them', (text) => {
+    for (const keyboard of [
+      Keyboard.at('‸').press(`"${text}"`),
+      Keyboard.at('‸').press(`Compose:"${text}"`),
+      paste('‸', text),
+    ]) {
+      expect(shownBy(keyboard)).toBe(text);
+      expect(keyboard.press('Mod-z').text).toBe('‸');
+    }
+  });
 
   it('do not pair up with a symbol that was there before', () => {
     expect(shownBy(paste('2m*3m and ‸', '4m*5m'))).toBe('2m*3m and 4m*5m');
@@ -134,6 +142,17 @@ describe('backslashes before symbols', () => {
   });
 });
 
+describe('comments in pasted shell lines', () => {
+  it.each([
+    '#!/bin/sh\n# clean up\nrm -f a.tmp',
+    '# Install\n# Needs root\napt install git',
+    'cd /tmp\n# as root',
+    '# 安装\nnpm ci',
+  ])('stay comments in %j', (text) => {
+    expect(shownBy(paste('‸', text))).toBe(text);
+  });
+});
+
 describe('dashes below a paragraph', () => {
   it('become a rule when typed', () => {
     expect(Keyboard.at('Bring boots.\n‸').press('"---"', 'Enter', '"Next"').text).toBe('Bring boots.\n\n---\nNext‸');
@@ -177,6 +196,9 @@ describe('deliberate formatting', () => {
     '1. a\n1. b\n1. c',
     '1. a\n\n    ```\n    b\n    ```\n3. c',
     '4. a\n5. b\n   1. c\n   2. d',
+    '# plan',
+    '# Shopping\n- milk',
+    '# Plan\nWe leave at nine.',
     'Title\n=====\n\nPart\n----\n\nText',
     '# Plan\n\nun*believ*able\\! Mail <bo@example.org> \\\nnow',
     '```sh\nPATH=$PATH:$HOME a*b*c \\;\n```\n\n$$\na*b*c\n$$',
