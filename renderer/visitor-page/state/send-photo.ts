@@ -3,8 +3,8 @@ import { failureCode } from '../../client/failure.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { toBase64 } from './link-storage.ts';
 
-/** A phone drops the connection while its camera is open, and takes a moment to reconnect. */
-const reconnectingMs = 20_000;
+/** A phone drops the connection while its camera is open. A host that restarts on a busy laptop is away for longer. */
+const reconnectingMs = 120_000;
 const attempts = 3;
 
 /** Uploads a photo to the host, and returns its name. Starts over if the connection drops. Throws MemberError. */
