@@ -61,11 +61,12 @@ export const actOnPicture =
     return picture !== null;
   };
 
-export const enlargePicture: Command = ({ state }) => {
-  const picture = currentPicture(state);
+export const enlargePicture: Command = ({ state }) => showEnlarged(state, currentPicture(state));
+
+function showEnlarged(state: EditorState, picture: NotePicture | null): boolean {
   if (picture !== null) for (const enlarge of state.facet(enlargers)) enlarge(picture.name, picture.label);
   return picture !== null;
-};
+}
 
 export const stepPictureSize =
   (direction: 1 | -1): Command =>
@@ -109,9 +110,12 @@ const widgetOf = ({ target }: Event, part: string): HTMLElement | null =>
   target instanceof Element && target.matches(part) ? target.closest<HTMLElement>('.cm-attachment-picture') : null;
 
 const pointerEvents = EditorView.domEventHandlers({
-  // `mousedown` has already selected the image. With a modifier, a click extends the selection or opens a link instead.
-  click: (event, view) =>
-    widgetOf(event, 'img') !== null && !event.shiftKey && !event.ctrlKey && !event.metaKey && enlargePicture(view),
+  click(event, view) {
+    const widget = widgetOf(event, 'img');
+    // With a modifier, a click extends the selection or opens a link instead.
+    if (widget === null || event.shiftKey || event.ctrlKey || event.metaKey) return false;
+    return showEnlarged(view.state, pictureAt(view.state, view.posAtDOM(widget), 1));
+  },
   dblclick(event, view) {
     const widget = widgetOf(event, '.cm-picture-handle');
     const picture = widget === null ? null : pictureAt(view.state, view.posAtDOM(widget), 1);

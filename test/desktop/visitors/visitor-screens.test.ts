@@ -103,6 +103,16 @@ describe('what the visitor page shows', { tags: ['browser', 'linux'] }, () => {
       await mia.get('note-item').tap();
     });
 
+    await step('after a look at the enlarged photo, typing continues at the cursor', async () => {
+      await mia.tapBehind('End');
+      await mia.get('picture').locator('img').tap();
+      await mia.get('enlarged-picture').waitFor();
+      await mia.page.evaluate('history.back()');
+      await mia.get('enlarged-picture').waitFor({ state: 'detached' });
+      await mia.type('x');
+      await expect.poll(() => textOf(ana, note)).toMatch(/^At nine.\n!\[Hut.png\][^]*End!x$/);
+    });
+
     await step('a banner leaves room for the line being typed', async () => {
       await mia.tapBehind('End');
       await ana.call('notes.append', { note, text: '%% for the group %%' });
