@@ -165,6 +165,8 @@ describe('the lessons on a small phone', { tags: 'browser' }, () => {
     const student = await open('en');
     await student.get('lessons-button').tap();
     await student.get('lesson-quick-return').tap();
+    // The stage scrolls back to the ring when the lesson appears, which would move Play from under the finger.
+    await student.waitFor(byId('lesson-solve'));
     await student.get('lab-play').tap();
     await student.playUntil(byId('lesson-stuck'));
     await student.get('menu-button').tap();

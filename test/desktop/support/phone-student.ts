@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
+import { patienceMs } from './desktop.ts';
 
 export const byId = (name: string): string => `[data-testid=${name}]`;
 
@@ -17,7 +18,9 @@ const pageScript = `
   window.cancelAnimationFrame = (id) => frames.delete(id);
 
   window.waitUntil = async (selector, isPlaying) => {
+    const deadline = Date.now() + ${patienceMs};
     while (document.querySelector(selector) === null) {
+      if (Date.now() > deadline) throw new Error('Waited in vain for ' + selector + ' in:\\n' + document.body.innerText);
       for (const [id, run] of isPlaying ? [...frames] : []) {
         frames.delete(id);
         run(performance.now() + (aheadMs += 100));
@@ -74,6 +77,8 @@ export class PhoneStudent {
     await page.addInitScript(pageScript);
     await page.goto(address);
     await page.getByTestId('lab-faster').click({ clickCount: 3 });
+    // A phone has no mouse, and one that rests on a toast keeps it open.
+    await page.mouse.move(0, 0);
     return new PhoneStudent(page);
   }
 
