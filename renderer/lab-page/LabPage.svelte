@@ -111,23 +111,24 @@
       gap: 6px;
       padding: 4px 0;
     }
-    /* A toast takes the headline's place, so that it covers neither the ring nor the lesson. */
+    /* A toast takes the headline's place, so that it leaves the menu button, the ring and the lesson free. */
     div > :global(.toasts) {
-      inset: 2px 6px auto;
+      inset: 2px 44px auto 6px;
       width: auto;
       max-width: none;
       translate: none;
     }
     div :global(.toast) {
+      gap: 0;
       min-height: 38px;
-      padding-inline-start: 12px;
+      padding-inline: 12px 4px;
       font-size: 12.5px;
       line-height: 16px;
       animation: none;
     }
     div :global(.toast > span) {
       flex: 1;
-      padding-block: 5px;
+      padding: 5px 0;
       white-space: normal;
     }
     h1 {
@@ -140,7 +141,7 @@
   }
   @media (max-height: 500px) and (min-width: 600px) {
     div > :global(.toasts) {
-      right: 56%;
+      right: calc(max(344px, 52%) + 52px);
     }
   }
 </style>

@@ -79,7 +79,7 @@
     position: relative;
     grid-area: picture;
     place-self: start end;
-    margin-top: -16px;
+    margin-top: -14px;
   }
   .below {
     display: grid;

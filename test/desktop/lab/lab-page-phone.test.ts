@@ -173,7 +173,11 @@ describe('the lessons on a small phone', { tags: 'browser' }, () => {
     await student.get('copy-moment').tap();
     await student.waitFor(byId('toast'));
     student.step = 'stuck';
-    await student.lookFor(...ring, ...logs, ...['toast', 'lesson-text', 'lesson-stuck', 'lesson-restart'].map(byId));
+    await student.lookFor(
+      ...ring,
+      ...logs,
+      ...['toast', 'menu-button', 'lesson-text', 'lesson-stuck', 'lesson-restart'].map(byId),
+    );
 
     await student.tap(byId('lesson-restart'));
     await student.waitFor(byId('lesson-reset'));
