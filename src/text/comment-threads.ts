@@ -86,9 +86,18 @@ export function marksOfPlace({ start, tail }: ThreadOccurrence): readonly Critic
 /**
  * Wraps the source text `passage`, which starts at `from`, in the marks of a new thread. `id` is null for a thread from
  * another app.
+ *
+ * @param isReviewer whether to label the start in any case. Two unlabelled passages that overlap after a rebase swap
+ * their starts, and a host refuses a reviewer's edit that moves someone else's passage
  */
-export function threadSplices(from: number, passage: string, id: string | null, comments: string): Splice[] {
-  const needsLabel = passage.includes('\n') || mayHaveCriticMarks(passage);
+export function threadSplices(
+  from: number,
+  passage: string,
+  id: string | null,
+  comments: string,
+  isReviewer = false,
+): Splice[] {
+  const needsLabel = isReviewer || passage.includes('\n') || mayHaveCriticMarks(passage);
   const to = from + passage.length;
   return [
     { from, to: from, insert: passageStart(needsLabel ? id : null) },

@@ -3,7 +3,7 @@
  * step.
  */
 import { isolateHistory } from '@codemirror/commands';
-import { Facet, type ChangeSpec, type EditorState, type TransactionSpec } from '@codemirror/state';
+import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import { EditorView, type Command } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { marksOfPlace, replySplices, threadSplices } from '../../../src/text/comment-threads.ts';
@@ -19,6 +19,7 @@ import { passageIn, nearestTextPosition } from '../../../src/markdown/typing/pas
 import { moveOutsideMarks } from '../../../src/markdown/typing/runs.ts';
 import { collapseSelection } from '../marks/refusal.ts';
 import { runOnSharedText } from '../suggesting/mode-commands.ts';
+import { isReviewer } from '../suggesting/mode-state.ts';
 import { suggestedPassageIn, wordsAt } from '../suggesting/suggested-passages.ts';
 import {
   setActiveThread,
@@ -33,9 +34,6 @@ import {
   threadsIn,
 } from './threads.ts';
 import type { CardFocus, CommentCard, CommentDraft, MarginCard } from './threads.ts';
-
-/** Whether the user may only comment and suggest. */
-export const isReviewer = Facet.define<boolean, boolean>({ combine: (values) => values.includes(true) });
 
 /**
  * Starts a comment on the selection. Without one, uses the thread at the cursor, or else the word or line. Returns
@@ -198,7 +196,7 @@ export function newThread(
     return from === null ? { from: state.doc.length, insert: `\n\n${comments}` } : { from, insert: comments };
   }
   const id = isForeign(draft) ? null : draft.key;
-  return threadSplices(passage.from, state.sliceDoc(passage.from, passage.to), id, comments);
+  return threadSplices(passage.from, state.sliceDoc(passage.from, passage.to), id, comments, state.facet(isReviewer));
 }
 
 const maxQuotedLength = 200;

@@ -11,7 +11,11 @@ import { removalOf, type SharedNote } from './shared-note.ts';
 import { changedRanges, mapInwards, mapOutwards, meet, spanOf } from './text-changes.ts';
 
 /** `held` already includes the publication. Returns the edit of the note, and the held text after it. */
-export function publicationInNote(held: HeldText, publication: Publication): { text: HeldText; marks: ChangeSet } {
+export function publicationInNote(
+  held: HeldText,
+  publication: Publication,
+  isReviewer: boolean,
+): { text: HeldText; marks: ChangeSet } {
   if (held.unseen === null) return { text: held, marks: publication.marks };
   const { shared, unseen } = held;
   const { note, refused } = unseen;
@@ -26,7 +30,7 @@ export function publicationInNote(held: HeldText, publication: Publication): { t
     const [[wanted], [first] = []] = [seen.comments, present?.comments];
     const quotesSameWords = readRewording(first)?.before === readRewording(wanted)?.before;
     if (present !== undefined && quotesSameWords) return rewordingOf(present, wanted?.source ?? '');
-    return placedAgain(seen, shared, note, toNote);
+    return placedAgain(seen, shared, note, toNote, isReviewer);
   });
   const marks = ChangeSet.of(splices, note.doc.length);
   const next = {
@@ -38,7 +42,13 @@ export function publicationInNote(held: HeldText, publication: Publication): { t
 }
 
 /** Puts a thread of `shared` into `note`, where its passage is now. `toNote` leads from one's base to the other's. */
-function placedAgain(seen: CommentThread, shared: SharedNote, note: SharedNote, toNote: ChangeDesc): Splice[] {
+function placedAgain(
+  seen: CommentThread,
+  shared: SharedNote,
+  note: SharedNote,
+  toNote: ChangeDesc,
+  isReviewer: boolean,
+): Splice[] {
   const quoted = shared.inBase(seen.places[0]);
   const inner = mapInwards(quoted, toNote);
   const isIntact = note.base.sliceDoc(inner.from, inner.to) === shared.base.sliceDoc(quoted.from, quoted.to);
@@ -48,7 +58,7 @@ function placedAgain(seen: CommentThread, shared: SharedNote, note: SharedNote, 
   const around = (from: number, to: number): Splice[] => {
     const range = note.sourceOf({ from, to });
     const sources = comments.map(({ source }) => source).join('');
-    return threadSplices(range.from, note.doc.sliceString(range.from, range.to), seen.key, sources);
+    return threadSplices(range.from, note.doc.sliceString(range.from, range.to), seen.key, sources, isReviewer);
   };
   const removal = present === undefined ? [] : removalOf(present);
   const there = [...around(passage.from, passage.to), ...removal];

@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { isReviewer } from '../../../renderer/editor/comments/commands.ts';
+import { isReviewer } from '../../../renderer/editor/suggesting/mode-state.ts';
 import { acceptAll, decideSuggestionByKey, nextSuggestion } from '../../../renderer/editor/comments/decisions.ts';
 import { persistCommentDrafts, unsentComments } from '../../../renderer/editor/comments/kept-drafts.ts';
 import { activeField, cardsOf } from '../../../renderer/editor/comments/threads.ts';

@@ -3,6 +3,7 @@ import { history } from '@codemirror/commands';
 import { StateEffect, type Transaction } from '@codemirror/state';
 import { describe, expect, it, vi } from 'vitest';
 import { setSuggesting } from '../../../renderer/editor/suggesting/mode-commands.ts';
+import { isReviewer } from '../../../renderer/editor/suggesting/mode-state.ts';
 import { suggesting } from '../../../renderer/editor/suggesting/suggesting.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 import { unsentLines } from '../../../renderer/session/unsent-edits.ts';
@@ -32,7 +33,14 @@ async function reviewing(text = plan) {
       },
       dispatch: (transaction: Transaction) => window.update([transaction]),
     };
-    const extensions = [history(), noteLanguage(), suggesting, signingAs('Mia (visitor)'), stepLimit(onTooMuch)];
+    const extensions = [
+      history(),
+      noteLanguage(),
+      suggesting,
+      isReviewer.of(true),
+      signingAs('Mia (visitor)'),
+      stepLimit(onTooMuch),
+    ];
     editor.dispatch(window.state.update({ effects: StateEffect.appendConfig.of(extensions) }));
     setSuggesting(editor, true);
   }

@@ -11,9 +11,9 @@ export class VisitorPage {
   /** The calls and events held back by a stall, or null if the connection is working. */
   #held: (() => void)[] | null = null;
 
-  constructor(visitor: Reader, note: string) {
+  constructor(visitor: Reader, note: string, clientId = 'page') {
     this.#visitor = visitor;
-    this.window = new NoteWindow(this, note, 'page');
+    this.window = new NoteWindow(this, note, clientId);
     visitor.onMessage = (json) => this.#pass(() => this.#receive(JSON.parse(json) as VisitorBatch));
   }
 
