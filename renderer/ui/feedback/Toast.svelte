@@ -19,7 +19,14 @@
     // Rerun when the text changes, because that changes the width.
     void shown;
     liftAboveFields(element);
-    return on(window, 'focusin', () => requestAnimationFrame(() => liftAboveFields(element)));
+    // A button must not move away while it is being pressed.
+    const lift = (): unknown => requestAnimationFrame(() => element.matches(':active') || liftAboveFields(element));
+    const stops = [
+      on(window, 'focusin', lift),
+      on(document, 'selectionchange', lift),
+      on(element, 'animationend', lift),
+    ];
+    return () => stops.forEach((stop) => stop());
   }
 </script>
 

@@ -55,6 +55,23 @@ describe('what the visitor page shows', { tags: ['browser', 'linux'] }, () => {
       await mia.get('discard-text').tap();
     });
 
+    await step('a toast does not cover the line being typed', async () => {
+      await mia.page.setViewportSize({ width: 640, height: 360 });
+      await ana.call('notes.append', { note, text: `${'More\n'.repeat(12)}The bus leaves` });
+      await expect.poll(() => mia.text()).toContain('leaves');
+      await cursorAfter(mia, 'leaves');
+      await typeRefused(' at%%');
+      const toast = mia.get('toast');
+      const overlap = async (): Promise<number> => {
+        const { y, height } = (await toast.boundingBox())!;
+        const line = (await mia.line('The bus').boundingBox())!;
+        return Math.min(y + height, line.y + line.height) - Math.max(y, line.y);
+      };
+      await expect.poll(overlap).toBeLessThanOrEqual(0);
+      await screenshot(mia, 'toast-above-line');
+      for (let left = ' at%%'.length; left > 0; left--) await mia.page.keyboard.press('Backspace');
+    });
+
     await step('a banner leaves room for the line being typed', async () => {
       await cursorAfter(mia, 'booked');
       await ana.call('notes.append', { note, text: '%% for the group %%' });
