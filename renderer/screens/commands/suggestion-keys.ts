@@ -8,7 +8,10 @@ import { shortcutName } from '../../ui/input/shortcuts.ts';
 
 export function goToSuggestion({ panes: { edited }, toast }: AppState, step: 1 | -1): void {
   const view = edited?.view ?? null;
-  if (view !== null && !nextSuggestion(view, step)) toast.show(i18n.messages.comments.suggestions.none);
+  const { none, outdated } = i18n.messages.comments.suggestions;
+  // That notice is about the card being left.
+  if (toast.shown?.text === outdated) toast.close();
+  if (view !== null && !nextSuggestion(view, step)) toast.show(none);
 }
 
 /**
@@ -21,7 +24,7 @@ export function decideSuggestion(app: AppState, decision: Decision): void {
   const suggestion = view === null || key === null ? null : decisionOf(view.state, key);
   if (view === null || key === null || suggestion === null) return goToSuggestion(app, 1);
   const { suggestions: t, undoes } = i18n.messages.comments;
-  if (decision === 'accepted' && suggestion.isOutdated) return app.toast.show(t.outdated);
+  if (decision === 'accepted' && suggestion.isOutdated) return app.toast.showStep(t.outdated);
   // A click on a card leaves the cursor elsewhere.
   const card = cardsOf(view.state).find((each) => each.key === key);
   if (card !== undefined) view.dispatch({ selection: { anchor: card.from } });

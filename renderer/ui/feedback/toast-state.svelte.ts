@@ -30,7 +30,7 @@ export class ToastState {
     }
   }
 
-  /** Shows a message that says how to undo the last step in a note. */
+  /** Shows a message that only holds until the next step in a note, such as how to undo the last one. */
   showStep(text: string): void {
     this.show(text);
     this.#isAboutLastStep = true;

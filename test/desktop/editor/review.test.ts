@@ -169,4 +169,24 @@ it('a review by several people is readable in the default window and in a small 
     expect(await ana.get('editor').locator('del ins').count()).toBe(0);
     await checkScreen(ana, 'overlapping-suggestions');
   });
+
+  await step('the notice that a suggestion is outdated ends with F7, or with the next edit', async () => {
+    const { keyboard } = ana.page;
+    const notice = ana.get('toast').filter({ hasText: 'cannot be accepted' });
+    const outdated = thread('Bo', 'gggggg', 'Tea', '"Milk" → "Juice"');
+    await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `Bring ${outdated}.\n\n` }] });
+    await ana.get('comment-thread').filter({ hasText: 'Juice' }).waitFor();
+    for (const key of ['F7', 'ControlOrMeta+z']) {
+      await ana.get('editor').focus();
+      await keyboard.press('ControlOrMeta+Home');
+      await keyboard.press('x');
+      await keyboard.press('F7');
+      await focusedCard('Juice').waitFor();
+      await keyboard.press('ControlOrMeta+Shift+L');
+      await notice.waitFor();
+      await keyboard.press(key);
+      // It would also end by itself, after ten seconds.
+      await notice.waitFor({ state: 'detached', timeout: 5_000 });
+    }
+  });
 });
