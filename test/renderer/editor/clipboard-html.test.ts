@@ -51,7 +51,10 @@ describe('a passage as HTML', () => {
     ['‸a\n```sh\n*b*‸\nc\n```', '<p>a</p><pre><code>*b*</code></pre>'],
     ['a %%b ‸secret%% c‸', 'c'],
     ['a %%secret%% b{>>private<<}', 'a b'],
-    ['a   b\n  c', 'a&nbsp;&nbsp; b<br>&nbsp; c'],
+    [
+      'a   b\n  c',
+      'a<span style="white-space: pre-wrap">&nbsp;&nbsp; </span>b<br><span style="white-space: pre-wrap">&nbsp; </span>c',
+    ],
     ['- a\n  b', '<ul><li>a<br>b</li></ul>'],
     ['| a | b |\n|-|-|\n| ‸c‸ | d |', 'c'],
   ])('%j keeps its context', (text, html) => {
