@@ -30,5 +30,6 @@ function lineBeingTyped(): DOMRect[] {
   const cursor = new Range();
   cursor.setStart(focusNode, focusOffset);
   // A cursor has no box of its own outside text, as on an empty line.
-  return [cursor.getClientRects()[0] ?? parent.getBoundingClientRect()];
+  const box = cursor.getClientRects()[0] ?? parent.closest('.cm-line')?.getBoundingClientRect();
+  return box === undefined ? [] : [box];
 }

@@ -135,14 +135,16 @@ function protectUnderline(mark: SyntaxNode, note: ParsedNote, entered: EnteredTe
   return note.textOf(mark).startsWith('-') ? blankLineAbove(mark, note) : [backslashAt(mark.from)];
 }
 
-/** In pasted lines, `#` starts a shell comment rather than a heading if it, or the line below, begins like a command. */
+/** The comment starts in lower case, or is above a command. */
+const shellComment = /^# (?:[a-z]+\b|.*\n(?:# .*\n)*(?:[a-z][\w.-]* \S|\$ |\.?\/|[A-Z_]+=))/;
+const headingAboveItem = /^# .*\n(?:[-*+>] |\d+[.)] |https?:)/;
+
+/** Among pasted lines, `#` may start a shell comment rather than a heading. */
 function protectComment({ from }: SourceRange, note: ParsedNote, { range, type }: EnteredText): Protection[] {
-  if (type !== 'pasted' || !/(?:^|\n)$/.test(note.slice(from - 1, from))) return [];
+  if (type !== 'pasted' || !['', '\n'].includes(note.slice(from - 1, from))) return [];
   const lines = note.slice(from, Math.min(from + 500, range.to));
   const isAmongLines = from > range.from || lines.trimEnd().includes('\n');
-  return isAmongLines && /^# (?:[a-z]+\b|.*\n(?:# .*\n)*(?:[a-z]|\$ |\.?\/|[A-Z_]+=))/.test(lines)
-    ? [backslashAt(from)]
-    : [];
+  return isAmongLines && shellComment.test(lines) && !headingAboveItem.test(lines) ? [backslashAt(from)] : [];
 }
 
 /**
