@@ -131,7 +131,7 @@ describe(`the installed .deb on ${displayServer}`, () => {
       await bo.untilText(text);
       await bo.press('a', 'ctrl');
       await bo.press('c', 'ctrl');
-      await expect.poll(() => bo.clipboard()).toBe(text);
+      await expect.poll(() => bo.clipboard()).toBe(text.replace('- [ ]', '☐'));
       for (const user of [ana, bo]) await user.screenshot(`installed-${user.profile}`);
     });
 
