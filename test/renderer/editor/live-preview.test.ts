@@ -2,7 +2,6 @@ import { EditorState, RangeSet } from '@codemirror/state';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
-import { MissingCell } from '../../../renderer/editor/preview/missing-cell.ts';
 import { decorationsOf } from '../../markdown/support/seen-text.ts';
 
 const stateOf = (doc: string, cursor = 0): EditorState =>
@@ -15,7 +14,7 @@ function shownText(state: EditorState, isFormatted = false): string {
   decorationsOf(state, undefined, isFormatted).between(0, state.doc.length, (from, to, { point, spec }) => {
     if (!point) return;
     const line = state.doc.lineAt(from);
-    if (from === to) expect(from).toBe(spec.widget instanceof MissingCell ? line.to : line.from);
+    if (from === to) expect(from).toBe(spec.widget === undefined ? line.from : line.to);
     else {
       expect(to, `a line break is hidden in ${JSON.stringify(state.sliceDoc(from, to))}`).toBeLessThanOrEqual(line.to);
       shown += state.sliceDoc(end, Math.max(end, from));
