@@ -20,7 +20,7 @@ export const bugsEn = {
     'log-matching': 'Followers compare only one index and term, so they will never notice or repair the difference.',
     'leader-completeness':
       'Followers copy the leader’s log, so an entry that was confirmed as safe will be overwritten.',
-    'state-machine-safety': 'An applied entry is never taken back, so these members will disagree for good.',
+    'state-machine-safety': 'An applied entry is never taken back, so these members will never agree again.',
     'exactly-once': 'A client that gets no answer sends its command again, so a payment could be made twice.',
     'linearizable-reads': 'A client can be told that its write is done, and then read an older value.',
     progress: 'Without an election there is no leader, so nothing can be committed.',

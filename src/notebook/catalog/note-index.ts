@@ -50,7 +50,7 @@ export interface NoteIndexOptions extends TextSources {
 export class NoteIndex {
   readonly #options: NoteIndexOptions;
   readonly #entries = new WeakMap<Text, IndexEntry>();
-  /** The unindexed texts that `withExactTag` has ruled out, by tag. A member without a window may never index them. */
+  /** The unindexed texts that `withExactTag` has ruled out, by tag. A headless member may never index them. */
   readonly #withoutTag = new Map<string, WeakSet<Text>>();
 
   constructor(options: NoteIndexOptions) {
