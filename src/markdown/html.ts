@@ -26,6 +26,7 @@ import {
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
 import { diagramSourceOf } from './diagrams.ts';
+import { keepSpaces, showsIndentation, startOfIndentation } from './kept-spaces.ts';
 import { linkAnchorsOf, type LinkAnchor } from './places.ts';
 import { VisibleText } from './visible-text.ts';
 import { columnsOf, type TableColumn } from './table-columns.ts';
@@ -55,6 +56,25 @@ export interface HtmlTarget {
 
 export function noteHtml(note: ParsedNote, target: HtmlTarget, places = linkAnchorsOf(note)): string {
   return new HtmlWriter(note, target, places).write();
+}
+
+/** Whether a node is left out, gives only its content, or appears with its own element. */
+export type Inclusion = 'none' | 'content' | 'element';
+
+/** A passage to render in the context of its note. */
+export interface RenderedPart {
+  readonly note: ParsedNote;
+  readonly content: SourceRange;
+  /** The outermost blocks that the passage touches. */
+  readonly scope: SourceRange;
+  /** Text to leave out. */
+  readonly cuts: readonly SourceRange[];
+  inclusionOf(node: SyntaxNode): Inclusion;
+  numberOf(item: SyntaxNode): number | null;
+}
+
+export function partHtml(part: RenderedPart, target: HtmlTarget): string {
+  return new HtmlWriter(part.note, target, [], part).write();
 }
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
@@ -125,7 +145,9 @@ class HtmlWriter {
   readonly #shown: VisibleText;
   /** The anchors of link targets, keyed by range. */
   readonly #anchors = new Map<string, string[]>();
-  readonly #usedDefinitions: ReadonlySet<number>;
+  /** Absent for a whole note. */
+  readonly #part: RenderedPart | undefined;
+  #usedDefinitions: ReadonlySet<number> | undefined;
   readonly #open = new OpenElements();
   readonly #hasRightToLeft: boolean;
   #columns: readonly TableColumn[] = [];
@@ -134,40 +156,46 @@ class HtmlWriter {
   #linkEnd = 0;
   #addressesLength = 0;
 
-  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkAnchor[]) {
+  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkAnchor[], part?: RenderedPart) {
     this.#note = note;
     this.#target = target;
-    this.#shown = new VisibleText(note);
+    this.#part = part;
+    this.#shown = new VisibleText(note, part?.scope, [], part?.cuts);
     this.#hasRightToLeft = hasRightToLeft(this.#shown.text);
     for (const { from, to, anchor } of places) {
       const anchors = this.#anchors.get(`${from} ${to}`) ?? [];
       anchors.push(target.idPrefix + anchor);
       this.#anchors.set(`${from} ${to}`, anchors);
     }
-    this.#usedDefinitions = usedDefinitionsOf(note);
   }
 
   /** Avoids recursion, because malicious text can be deeply nested. */
   write(): string {
     let html = '';
+    /** Whether the current block shows the spaces before its lines. */
+    let indents = false;
     /** The source position up to which text has been written, or null between blocks. */
     let written: number | null = null;
     let isAfterDetails = false;
     const writeText = (to: number, isEnd = false): void => {
       if (written === null || to <= written) return;
-      const whole = this.#shown.textOf({ from: written, to });
+      const whole = this.#shown.textOf(this.#clipped({ from: written, to }));
       const text = isAfterDetails ? whole.trimStart() : whole;
-      html += escapeHtml(isEnd ? text.trimEnd() : text).replaceAll('\n', '<br>\n');
+      const startsLine = /^\n?$/.test(this.#note.slice(written - 1, written));
+      html += keepSpaces(escapeHtml(isEnd ? text.trimEnd() : text), indents, startsLine).replaceAll('\n', '<br>\n');
       written = to;
       isAfterDetails = false;
     };
     this.#note.tree.iterate({
+      ...this.#part?.scope,
       enter: ({ name, from, to, node }) => {
         const { place } = kindOf(node);
-        if (place === 'mark') return false;
+        if (name === 'TableCell') this.#column = node.prevSibling?.prevSibling ? this.#column + 1 : 0;
+        const inclusion = place === 'mark' ? 'none' : (this.#part?.inclusionOf(node) ?? 'element');
+        if (inclusion === 'none') return false;
         writeText(from, isOneOf(name, partsOfDetails));
         isAfterDetails = isOneOf(name, partsOfDetails);
-        const markup = this.#markupOf(node);
+        const markup = inclusion === 'content' ? contentOnly : this.#markupOf(node);
         if (typeof markup === 'string') {
           html += markup;
           if (written !== null) written = Math.max(written, to);
@@ -177,7 +205,9 @@ class HtmlWriter {
         html += direction === undefined ? markup[0] : withDirection(markup[0], direction);
         this.#open.push(markup[1], direction);
         // Between blocks, there are only marks and whitespace.
-        if (place === 'text') written = from;
+        if (place !== 'text') return true;
+        indents = showsIndentation(node);
+        written = indents ? startOfIndentation(node, this.#note) : from;
         return true;
       },
       leave: ({ name, to }) => {
@@ -190,6 +220,12 @@ class HtmlWriter {
     });
     // Remove the empty paragraphs left by `<details>` tags and comments on lines of their own.
     return html.replace(/<p(?: dir="\w+")?><\/p>\n/g, '');
+  }
+
+  #clipped(range: SourceRange): SourceRange {
+    const limits = this.#part?.content ?? range;
+    const from = Math.max(range.from, limits.from);
+    return { from, to: Math.max(from, Math.min(range.to, limits.to)) };
   }
 
   /** Returns undefined if the block can inherit its direction. */
@@ -224,7 +260,8 @@ class HtmlWriter {
       }
       case 'ListItem': {
         const isTask = node.firstChild?.nextSibling?.name === 'Task';
-        return block('li', attribute('value', String(note.numberOf(node) ?? '')) + (isTask ? ' class="task"' : ''));
+        const number = (this.#part ?? note).numberOf(node);
+        return block('li', attribute('value', String(number ?? '')) + (isTask ? ' class="task"' : ''));
       }
       case 'Blockquote': {
         const tone = calloutToneOf(node, note);
@@ -240,6 +277,7 @@ class HtmlWriter {
       case 'FrontMatter':
         return this.#properties(node);
       case 'LinkReference':
+        this.#usedDefinitions ??= usedDefinitionsOf(note);
         return this.#usedDefinitions.has(node.from) ? '' : block('p');
       case 'FootnoteDefinition':
         return block('div', ' class="footnote"');
@@ -253,8 +291,6 @@ class HtmlWriter {
         return [`<div class="table" style="--width: ${width}"><table>\n`, '</table></div>\n'];
       }
       case 'TableCell': {
-        const before = node.prevSibling?.prevSibling ?? null;
-        this.#column = before === null ? 0 : this.#column + 1;
         const { alignment = 'start', least = 0 } = this.#columns[this.#column] ?? {};
         const isHead = node.parent?.name === 'TableHeader';
         const end = this.#open.direction === 'rtl' ? 'left' : 'right';
@@ -313,7 +349,7 @@ class HtmlWriter {
   }
 
   #code(node: SyntaxNode): string {
-    const { label, code } = codeOf(node, this.#note);
+    const { label, code } = codeOf(node, this.#note, (range) => this.#clipped(range));
     const head = label === '' ? '' : `<small>${escapeHtml(label)}\n</small>`;
     const html = `<pre>${head}<code>${escapeHtml(code)}</code></pre>\n`;
     const diagram = diagramSourceOf(node, this.#note);

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { clipboardHtml } from '../../renderer/screens/files/export/clipboard-html.ts';
 import { markdownToHtml } from '../../renderer/screens/files/export/note-markdown.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../src/markdown/visible-text.ts';
@@ -21,6 +20,17 @@ describe('Text between dollar signs', () => {
     ...['$5或6$', '价格$5，合HK$', '$5 или 6$', '$1,000 für 900$'],
   ])('is a price: %s', (text) => {
     expect(htmlOf(text)).toBe(`<p>${text}</p>`);
+  });
+});
+
+describe('An exported page keeps the spaces that the editor shows', () => {
+  it.each([
+    ['  Dear Bo,\n a   b\n\tc\td', '<p>[  ]Dear Bo,<br>[ ]a[   ]b<br>[\t]c[\t]d</p>'],
+    ['a  \n*b* `c  d`', '<p>a  <br><em>b</em> <code>c[  ]d</code></p>'],
+    ['- a  b\n  c', '<ul><li>a[  ]b<br>  c</li></ul>'],
+    ['  %%a%%', ''],
+  ])('in %j', (text, html) => {
+    expect(htmlOf(text).replace(/<span style="white-space: pre-wrap">(\s+)<\/span>/g, '[$1]')).toBe(html);
   });
 });
 
@@ -93,10 +103,9 @@ describe('<details> blocks', () => {
     expect(html).toContain('<td><details><summary>Costs</summary>Tent</details></td>');
   });
 
-  it('hide their tags in the editor, and are expanded when copied as HTML', () => {
+  it('hide their tags in the editor', () => {
     const text = '<details><summary><b>Costs</b></summary>Tent</details>';
     expect(editorText(text)).toBe('Costs\nTent');
-    expect(clipboardHtml(text)).toContain('<details open>');
   });
 });
 

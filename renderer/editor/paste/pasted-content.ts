@@ -6,15 +6,16 @@ import { isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
 import { canLink, linkTo } from '../commands/link-commands.ts';
 import { collapseSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
+import { droppedText } from './dropped-text.ts';
 import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
 import type { Content, Loss, Picture } from '../../../src/markdown/writing/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
-import { insertPasted, insertText } from './insertion.ts';
+import { insertPasted } from './insertion.ts';
 import { PendingInsertion, pendingInsertions } from './pending-insertions.ts';
 import { parseCells, pasteCells } from './pasted-cells.ts';
+import { insertPlainText } from './plain-text.ts';
 import { setProblems } from './problems.ts';
 import { readPassage } from './references/copied-passage.ts';
-import { escapeWindowsPaths } from './windows-paths.ts';
 
 export interface PasteStrings extends Readonly<Record<Loss | 'noteLeft', string>> {
   readonly addingPictures: (number: number, count: number) => string;
@@ -49,31 +50,31 @@ export function pastedContent(words: PasteStrings, notify: (message: string) => 
   const handlers = EditorView.domEventHandlers({
     paste({ clipboardData: data }, view) {
       if (data === null || view.state.readOnly || isLiteralAt(view.state, view.state.selection.main.from)) return false;
-      const text = data.getData('text/plain');
+      const passage = readPassage(data);
+      const text = passage?.text ?? data.getData('text/plain');
       if (isUrl(text.trim()) && canBecomeLink(view.state)) {
         linkTo(view, addUrlScheme(text.trim()), false);
         return true;
       }
       // Markdown that was copied in Raftpad stays as it is.
-      const html = data.types.includes('text/markdown') ? '' : data.getData('text/html');
+      const html = passage !== null ? '' : data.getData('text/html');
       const content = html === '' ? 'unformatted' : readClipboardHtml(html);
-      if (content === 'unformatted') return pastePlainText(view, text, readPassage(data) !== null);
+      if (content === 'unformatted') return pastePlainText(view, text, passage !== null);
       if (content === 'too-large') {
-        insertText(view, escapeWindowsPaths(text), 'input.paste');
+        insertPlainText(view, text);
         report(view, ['formatting']);
       } else void pasteContent(view, content, data.getData('text/rtf'));
       return true;
     },
   });
-  return [pendingInsertions, handlers];
+  return [pendingInsertions, handlers, droppedText()];
 }
 
 /** Returns false to leave the paste to CodeMirror. */
 function pastePlainText(view: EditorView, text: string, isFromNote: boolean): boolean {
-  const markdown = isFromNote ? text : escapeWindowsPaths(text);
-  if (pasteCells(view, () => parseCells(markdown))) return true;
-  if (markdown !== text) insertText(view, markdown, 'input.paste');
-  return markdown !== text;
+  if (isFromNote || text === '') return pasteCells(view, () => parseCells(text));
+  insertPlainText(view, text);
+  return true;
 }
 
 /** Stores an image and returns its URL, or null if the member rejects it. */

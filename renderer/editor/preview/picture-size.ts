@@ -10,7 +10,7 @@ import { nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { attachmentOf, type AttachmentRange } from './attachments.ts';
+import { attachmentHost, attachmentOf, type AttachmentRange } from './attachments.ts';
 
 /** In pixels. */
 const leastWidth = 48;
@@ -44,18 +44,29 @@ function currentPicture(state: EditorState): NotePicture | null {
   return picture !== null && to <= picture.to ? picture : null;
 }
 
-/** True if the selection is one picture and nothing else. */
-export function isPictureSelected(state: EditorState): boolean {
+/** Returns null unless the selection is one picture and nothing else. */
+export function selectedPicture(state: EditorState): AttachmentRange | null {
   const { from, to } = state.selection.main;
   const picture = currentPicture(state);
-  return picture?.from === from && picture.to === to;
+  return picture?.from === from && picture.to === to ? picture : null;
 }
 
-export const enlargePicture: Command = ({ state }) => {
-  const picture = currentPicture(state);
+export const isPictureSelected = (state: EditorState): boolean => selectedPicture(state) !== null;
+
+export const actOnPicture =
+  (action: 'copy' | 'save'): Command =>
+  ({ state }) => {
+    const picture = currentPicture(state);
+    if (picture !== null) state.facet(attachmentHost)?.act(action, picture.name, picture.label);
+    return picture !== null;
+  };
+
+export const enlargePicture: Command = ({ state }) => showEnlarged(state, currentPicture(state));
+
+function showEnlarged(state: EditorState, picture: NotePicture | null): boolean {
   if (picture !== null) for (const enlarge of state.facet(enlargers)) enlarge(picture.name, picture.label);
   return picture !== null;
-};
+}
 
 export const stepPictureSize =
   (direction: 1 | -1): Command =>
@@ -99,9 +110,12 @@ const widgetOf = ({ target }: Event, part: string): HTMLElement | null =>
   target instanceof Element && target.matches(part) ? target.closest<HTMLElement>('.cm-attachment-picture') : null;
 
 const pointerEvents = EditorView.domEventHandlers({
-  // `mousedown` has already selected the image. With a modifier, a click extends the selection or opens a link instead.
-  click: (event, view) =>
-    widgetOf(event, 'img') !== null && !event.shiftKey && !event.ctrlKey && !event.metaKey && enlargePicture(view),
+  click(event, view) {
+    const widget = widgetOf(event, 'img');
+    // With a modifier, a click extends the selection or opens a link instead.
+    if (widget === null || event.shiftKey || event.ctrlKey || event.metaKey) return false;
+    return showEnlarged(view.state, pictureAt(view.state, view.posAtDOM(widget), 1));
+  },
   dblclick(event, view) {
     const widget = widgetOf(event, '.cm-picture-handle');
     const picture = widget === null ? null : pictureAt(view.state, view.posAtDOM(widget), 1);

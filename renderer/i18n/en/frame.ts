@@ -9,6 +9,7 @@ export const frameEn = {
     close: 'Close',
     copy: 'Copy',
     copied: 'Copied',
+    selectionCopied: 'Selection copied',
     tryAgain: 'Try again',
     loadingShort: 'Loading…',
     details: 'Technical details',
@@ -49,7 +50,10 @@ export const frameEn = {
     open: 'open',
     newNoteTitled: (title: string): string => `New note “${title}”`,
   },
+};
 
+/** The parts of the frame that the visitor page lacks. */
+export const appFrameEn = {
   help: {
     title: 'Help',
     needsGroup: 'Start or join a group first.',

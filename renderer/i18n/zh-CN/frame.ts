@@ -1,4 +1,4 @@
-import type { frameEn } from '../en/frame.ts';
+import type { appFrameEn, frameEn } from '../en/frame.ts';
 
 export const frameZhCN: typeof frameEn = {
   app: {
@@ -10,6 +10,7 @@ export const frameZhCN: typeof frameEn = {
     close: '关闭',
     copy: '复制',
     copied: '已复制',
+    selectionCopied: '已复制所选内容',
     tryAgain: '重试',
     loadingShort: '正在加载…',
     details: '技术细节',
@@ -45,7 +46,9 @@ export const frameZhCN: typeof frameEn = {
     open: '打开',
     newNoteTitled: (title) => `新建笔记“${title}”`,
   },
+};
 
+export const appFrameZhCN: typeof appFrameEn = {
   help: {
     title: '帮助',
     needsGroup: '请先创建或加入一个小组。',

@@ -18,6 +18,7 @@
   import Keys from '../keys/Keys.svelte';
   import { playerCommands, handleKey } from '../keys/commands.ts';
   import { tracedLegend } from '../legend.ts';
+  import { keepOpenedRun, keptOpenedRun } from './kept-runs.ts';
   import { isRequested, labCommands } from './lab-commands.ts';
   import OpenMoment from './OpenMoment.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
@@ -74,8 +75,10 @@
 
   $effect(() => {
     practice.onOutcome = (outcome) => {
-      if (outcome !== 'forked') toast.show(t[outcome]);
-      else toast.show(t.forked, { label: t.return, run: () => practice.returnToDiscarded() });
+      if (outcome === 'forked') toast.show(t.forked, { label: t.return, run: () => practice.returnToDiscarded() });
+      else if (outcome === 'replaced')
+        toast.show(t.replaced, { label: t.return, run: () => practice.returnToPrevious() });
+      else toast.show(t[outcome]);
     };
   });
   watch(
@@ -85,20 +88,27 @@
 
   function showSimulation(): () => void {
     player = null;
+    keepOpenedRun(null);
     practice.enter();
     return () => practice.leave();
   }
 
   function showRun(opened: OpenedRun): () => void {
-    void readRun(opened).then((run) => {
-      if (practice.openedRun !== opened) return;
-      if (run !== null) player = new RunPlayer(run);
-      else {
-        practice.openedRun = null;
-        toast.show(t.checked.invalid);
-      }
-    });
+    void openRun(opened);
     return () => player?.pause();
+  }
+
+  async function openRun(opened: OpenedRun): Promise<void> {
+    const run = await readRun(opened);
+    const link = run && (await encodeRunLink(run));
+    if (practice.openedRun !== opened) return;
+    if (run === null) {
+      // Return to the run on the screen, if there is one.
+      practice.openedRun = player && keptOpenedRun();
+      return toast.show(t.checked.invalid);
+    }
+    keepOpenedRun(link);
+    player = new RunPlayer(run);
   }
 
   /** Pauses while a menu is open, so that messages do not arrive before the user has chosen. */
@@ -225,6 +235,16 @@
                   </button>
                 {/each}
                 <hr />
+                {#if practice.hasPreviousRun}
+                  <button
+                    type="button"
+                    role="menuitem"
+                    data-testid="previous-run"
+                    onclick={() => practice.returnToPrevious()}
+                  >
+                    <Icon name="back" />{t.return}
+                  </button>
+                {/if}
                 <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}>
                   <Icon name="copy" />{t.menu.copyMoment}
                 </button>

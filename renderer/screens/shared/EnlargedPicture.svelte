@@ -9,6 +9,7 @@
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
   import Icon from '../../ui/Icon.svelte';
   import { isShortcut } from '../../ui/input/shortcuts.ts';
+  import type { PictureActions } from './picture-actions.ts';
 
   interface Props {
     address: string;
@@ -18,9 +19,11 @@
     height: number;
     /** A CSS colour. */
     background: string;
+    isDiagram?: boolean;
+    actions?: PictureActions | undefined;
     onclose: () => void;
   }
-  let { address, label, width, height, background, onclose }: Props = $props();
+  let { address, label, width, height, background, isDiagram = false, actions, onclose }: Props = $props();
 
   /** A small picture gets blurred beyond this factor. */
   const maxScale = 3;
@@ -31,6 +34,8 @@
   let roomWidth = $state(0);
   let roomHeight = $state(0);
   let isZoomed = $state(false);
+  /** A toast would appear behind the dialog. */
+  let result = $state('');
   const fit = $derived(Math.min(maxScale, roomWidth / width, roomHeight / height));
   const canZoom = $derived(fit < 1);
 
@@ -42,6 +47,11 @@
     stage.focus();
   }
 
+  async function act(action: keyof PictureActions): Promise<void> {
+    result = '';
+    result = (await actions?.[action]()) ?? '';
+  }
+
   function click(event: MouseEvent): void {
     const { target, offsetX, offsetY } = event;
     // Ignore the second click of the double click that opened the dialog.
@@ -50,18 +60,28 @@
     else closeDialog(event);
   }
 
-  /** Closes on cut or copy, so that the shortcut applies to the image selected in the note. */
+  /** Closes on cut or copy, so that the shortcut applies to the image selected in the note. A diagram is not selected. */
   function keydown(event: KeyboardEvent): void {
-    if (isShortcut(event, 'Mod-x') || isShortcut(event, 'Mod-c')) closeDialog(event);
+    if (isDiagram && isShortcut(event, 'Mod-c')) void act('copy');
+    else if (isShortcut(event, 'Mod-x') || isShortcut(event, 'Mod-c')) closeDialog(event);
   }
 </script>
 
 <Dialog {title} class="enlarged-picture" data-testid="enlarged-picture" onclick={click} onkeydown={keydown} {onclose}>
   <div class="buttons">
+    <span class="result" role="status" data-testid="picture-result">{result}</span>
     {#if canZoom}
       <button type="button" class="button" data-testid="zoom-picture" onclick={() => void toggleZoom()}>
         {isZoomed ? t.formatting.picture.fit : t.formatting.picture.actualSize}
       </button>
+    {/if}
+    {#if actions !== undefined}
+      {#each ['copy', 'save'] as const as action (action)}
+        {const name = $derived(t.formatting.picture[action])}
+        <button type="button" class="button square" aria-label={name} title={name} onclick={() => void act(action)}>
+          <Icon name={action === 'copy' ? 'copy' : 'export'} />
+        </button>
+      {/each}
     {/if}
     <button type="button" class="button square" aria-label={t.app.close} title={t.app.close} onclick={closeDialog}>
       <Icon name="close" />
@@ -110,7 +130,14 @@
   }
   .buttons {
     display: flex;
+    align-items: center;
     gap: 8px;
+  }
+  .result {
+    max-width: 30vw;
+    color: var(--ink-2);
+    font-size: 12px;
+    overflow-wrap: anywhere;
   }
   .stage {
     display: flex;

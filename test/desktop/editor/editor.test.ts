@@ -149,9 +149,9 @@ describe('the editor', () => {
     const copied = await app.page.evaluate(`(() => {
       const clipboardData = new DataTransfer();
       document.activeElement.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }));
-      return clipboardData.getData('text/plain');
+      return [clipboardData.getData('text/plain'), clipboardData.getData('application/x-raftpad-passage+json')];
     })()`);
-    expect(copied).toBe('| Tent | 120 |\n| - | -: |');
+    expect(copied).toEqual(['Tent\t120', expect.stringContaining(JSON.stringify('| Tent | 120 |\n| - | -: |'))]);
   });
 
   it('draws the cursor inside the current table cell', async () => {
@@ -346,7 +346,7 @@ describe('the editor', () => {
     await write('Crowded', Array.from({ length: 10 }, (_, i) => suggestion(i)).join(' '));
     const word = app.get('editor').locator('del', { hasText: 'old8' });
     await word.click();
-    const card = app.get('comment-thread').filter({ hasText: 'old8', has: app.get('accept-all') });
+    const card = app.get('comment-thread').filter({ hasText: 'old8', has: app.get('comment-field') });
     await expect
       .poll(async () => Math.abs((await card.boundingBox())!.y - (await word.boundingBox())!.y))
       .toBeLessThan(30);

@@ -63,6 +63,34 @@ it('a typed path is shown as it was typed, even at the cursor', async () => {
   await app.untilText(String.raw`See \\\nas\\_old`);
 });
 
+it('a typed size and a pasted key are drawn character by character, even at the cursor', async () => {
+  await openNote('Sizes', 'Tent');
+  await app.get('editor').press('ControlOrMeta+End');
+  await app.page.keyboard.type(' 2m*3m*');
+  expect(await app.shownText()).toBe('Tent 2m*3m*');
+  await app.page.evaluate(`{
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', '4m k7*7x9*42');
+    document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }`);
+  expect(await app.shownText()).toBe('Tent 2m*3m*4m k7*7x9*42');
+  const ligatures = 'getComputedStyle(document.querySelector(".cm-line")).fontVariantLigatures';
+  expect(await app.page.evaluate(ligatures)).toBe('no-contextual');
+});
+
+it('text that is dragged in from another app keeps its stars, which the cursor passes in one step', async () => {
+  await openNote('Dropped', 'Tent ');
+  const { x, y, width, height } = (await app.get('editor').locator('.cm-line').boundingBox())!;
+  const devTools = await app.page.context().newCDPSession(app.page);
+  const data = { items: [{ mimeType: 'text/plain', data: '2m*3m*4m' }], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await devTools.send('Input.dispatchDragEvent', { type, x: x + width / 2, y: y + height / 2, data });
+  await devTools.detach();
+  await app.untilText(String.raw`Tent 2m\*3m\*4m`);
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'Backspace']) await app.page.keyboard.press(key);
+  await app.untilText(String.raw`Tent 2m\*3\*4m`);
+});
+
 it('every row of a Hebrew table starts on the right, even one with no Hebrew in it', async () => {
   await openNote('Hebrew', 'ציוד\n\n| שם | כמות |\n|-|-|\n| rope | 2 |\n');
   const [head, row] = [app.page.getByRole('columnheader'), app.page.getByRole('cell')];

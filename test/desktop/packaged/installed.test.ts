@@ -46,6 +46,8 @@ describe(`the installed .deb on ${displayServer}`, () => {
     const { port } = releasePage.address() as AddressInfo;
     ana = new UserSession(system, 'ana', `RAFTPAD_RELEASE_PAGE=http://127.0.0.1:${port}/releases`);
     bo = new UserSession(system, 'bo');
+    // As on Ubuntu 24.04, Bo's sandbox depends on the setuid helper, also after a restart.
+    bo.launchOptions = ['--disable-namespace-sandbox'];
     await ana.logIn();
     await bo.logIn();
   });
@@ -129,7 +131,7 @@ describe(`the installed .deb on ${displayServer}`, () => {
       await bo.untilText(text);
       await bo.press('a', 'ctrl');
       await bo.press('c', 'ctrl');
-      await expect.poll(() => bo.clipboard()).toBe(text);
+      await expect.poll(() => bo.clipboard()).toBe(text.replace('- [ ]', '☐'));
       for (const user of [ana, bo]) await user.screenshot(`installed-${user.profile}`);
     });
 

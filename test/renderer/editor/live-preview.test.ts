@@ -11,10 +11,10 @@ const stateOf = (doc: string, cursor = 0): EditorState =>
 function shownText(state: EditorState, isFormatted = false): string {
   let shown = '';
   let end = 0;
-  decorationsOf(state, undefined, isFormatted).between(0, state.doc.length, (from, to, { point }) => {
+  decorationsOf(state, undefined, isFormatted).between(0, state.doc.length, (from, to, { point, spec }) => {
     if (!point) return;
     const line = state.doc.lineAt(from);
-    if (from === to) expect(from).toBe(line.from);
+    if (from === to) expect(from).toBe(spec.widget === undefined ? line.from : line.to);
     else {
       expect(to, `a line break is hidden in ${JSON.stringify(state.sliceDoc(from, to))}`).toBeLessThanOrEqual(line.to);
       shown += state.sliceDoc(end, Math.max(end, from));

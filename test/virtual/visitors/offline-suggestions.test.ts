@@ -3,6 +3,7 @@ import { history } from '@codemirror/commands';
 import { StateEffect, type Transaction } from '@codemirror/state';
 import { describe, expect, it, vi } from 'vitest';
 import { setSuggesting } from '../../../renderer/editor/suggesting/mode-commands.ts';
+import { isReviewer } from '../../../renderer/editor/suggesting/mode-state.ts';
 import { suggesting } from '../../../renderer/editor/suggesting/suggesting.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 import { unsentLines } from '../../../renderer/session/unsent-edits.ts';
@@ -32,7 +33,14 @@ async function reviewing(text = plan) {
       },
       dispatch: (transaction: Transaction) => window.update([transaction]),
     };
-    const extensions = [history(), noteLanguage(), suggesting, signingAs('Mia (visitor)'), stepLimit(onTooMuch)];
+    const extensions = [
+      history(),
+      noteLanguage(),
+      suggesting,
+      isReviewer.of(true),
+      signingAs('Mia (visitor)'),
+      stepLimit(onTooMuch),
+    ];
     editor.dispatch(window.state.update({ effects: StateEffect.appendConfig.of(extensions) }));
     setSuggesting(editor, true);
   }
@@ -108,14 +116,14 @@ describe.each(['resume', 'reconnect', 'reload'] as const)('if a reviewer’s pag
     expect([await review.acceptAll(), await review.outcomes()]).toEqual([plan.replace(list, wanted), ['accepted']]);
   });
 
-  it('new words can be accepted although the host deletes their paragraph', async () => {
+  it('new words arrive outdated if the host deletes their paragraph', async () => {
     const review = await reviewing();
     review.page.stall();
     review.typeAfter('25', ' or 50');
     await review.pause();
     await review.replace('The dose is 25 mg.', '');
     await review.goOnline(ending);
-    expect(await review.acceptAll()).toBe(plan.replace('The dose is 25 mg.', 'or 50'));
+    expect(await review.listed()).toMatchObject([{ after: '25 or 50', isOutdated: true }]);
   });
 
   it.each(['accept', 'reject'] as const)(

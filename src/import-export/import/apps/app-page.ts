@@ -1,3 +1,5 @@
+import { posix } from 'node:path';
+
 /** An imported file, interpreted by its source app's conventions. */
 export interface AppPage {
   readonly title: string;
@@ -11,6 +13,7 @@ export interface AppPage {
   /** The dates that the app recorded outside the front matter, as written. */
   readonly updated?: string | undefined;
   readonly created?: string | undefined;
+  readonly isPinned?: boolean | undefined;
 }
 
 /** Returns the text of the heading on the first line, or null if there is none. */
@@ -21,4 +24,10 @@ export function firstHeading(text: string): string | null {
 /** Drops punctuation and spaces, which apps replace in different ways when they name a file after a title. */
 export function lettersOf(text: string): string {
   return text.replace(/[^\p{L}\p{N}]/gu, '');
+}
+
+/** Returns an address for a link from one file of the import to another, which is safe anywhere in Markdown. */
+export function addressOf(file: string, from: string): string {
+  const path = posix.relative(posix.dirname(`/${from}`), `/${file}`);
+  return `./${encodeURIComponent(path).replaceAll('(', '%28').replaceAll(')', '%29')}`;
 }

@@ -17,8 +17,10 @@ class Attempt {
   task: TaskState;
   wasEverStuck = false;
   readonly #session = new LabSession(cores);
+  readonly #looksAhead: boolean;
 
-  constructor(lesson: string, position: number) {
+  constructor(lesson: string, position: number, { looksAhead = true } = {}) {
+    this.#looksAhead = looksAhead;
     const frame = this.#session.handle({ type: 'begin', from: lesson, position });
     this.view = applyFrame(null, frame);
     this.task = frame.task!;
@@ -29,7 +31,7 @@ class Attempt {
     this.view = applyFrame(this.view, frame);
     this.task = frame.task!;
     this.wasEverStuck ||= this.task.isStuck;
-    return frame.needsLookAhead ? this.request({ type: 'look-ahead' }) : this;
+    return frame.needsLookAhead && this.#looksAhead ? this.request({ type: 'look-ahead' }) : this;
   }
 
   act(...actions: readonly LabAction[]): this {
@@ -49,14 +51,6 @@ describe('a task says that it is stuck', () => {
     expect(attempt.task.isStuck).toBe(false);
     expect(attempt.wait(400).task).toMatchObject({ isStuck: true, done: 0 });
     expect(attempt.act({ type: 'start', member: ana }).wait(400).task).toMatchObject({ isStuck: true, done: 0 });
-  });
-
-  it('if Dee is switched off after the word has reached her, until the user writes again', () => {
-    const attempt = new Attempt('replication', 1).act(write(ana)).wait(200);
-    expect(attempt.task.isStuck).toBe(false);
-    expect(attempt.act(stop(dee)).task.isStuck).toBe(true);
-    expect(attempt.act(write(ana)).task.isStuck).toBe(false);
-    expect(attempt.wait(200).task.done).toBe(1);
   });
 
   it.each<[string, number, LabAction[]]>([
@@ -79,6 +73,9 @@ describe('a task says that it is stuck', () => {
 });
 
 describe('a prediction', () => {
+  /** Looking ahead is slow, and happens in copies of the run. The first test shows that it changes no answer. */
+  const quickAttempt = (lesson: string, position: number): Attempt =>
+    new Attempt(lesson, position, { looksAhead: false });
   const questions = lessons.flatMap(({ id, tasks }) =>
     tasks.flatMap((task, position) => (task.prediction === undefined ? [] : [{ id, position, task }])),
   );
@@ -91,7 +88,7 @@ describe('a prediction', () => {
   // In figure 8, Eli times out even without help.
   it.each(questions.filter(({ task }) => task.id !== 'replace-entry'))(
     'in $id, $task.id is not judged if the student only presses Play',
-    ({ id, position }) => expect(new Attempt(id, position).wait(1_200).task.answer).toBeNull(),
+    ({ id, position }) => expect(quickAttempt(id, position).wait(1_200).task.answer).toBeNull(),
   );
 
   it.each<[string, number, LabAction]>([
@@ -100,7 +97,7 @@ describe('a prediction', () => {
     ['different-logs', 1, { type: 'time-out', member: dee }],
     ['older-term', 0, { type: 'time-out', member: bo }],
   ])('in %s, task %i, is not judged after %j instead', (lesson, position, action) => {
-    expect(new Attempt(lesson, position).act(action).wait(400).task.answer).toBeNull();
+    expect(quickAttempt(lesson, position).act(action).wait(400).task.answer).toBeNull();
   });
 });
 
@@ -136,6 +133,17 @@ describe('a task is never called stuck', () => {
   it.each([10, 20, 30, 40, 50])('while a student watches for %i ms before splitting the vote', (ms) => {
     const attempt = new Attempt('split-vote', 0).wait(ms).act(stop(ana)).wait(100).act({ type: 'align-timers' });
     expect([attempt.wait(1_200).task.done, attempt.wasEverStuck]).toEqual([2, false]);
+  });
+
+  it('if Dee is switched off after the word has reached her, because writing again works', () => {
+    const attempt = new Attempt('replication', 1).act(write(ana)).wait(200).act(stop(dee)).wait(100);
+    expect(attempt.task).toMatchObject({ isFollowed: false, done: 0 });
+    expect([attempt.act(write(ana)).wait(200).task.done, attempt.wasEverStuck]).toEqual([1, false]);
+  });
+
+  it.each([20, 80])('if the timers are aligned %i ms before Ana stops, because aligning again works', (ms) => {
+    const attempt = new Attempt('split-vote', 0).act({ type: 'align-timers' }).wait(ms).act(stop(ana)).wait(40);
+    expect([attempt.act({ type: 'align-timers' }).wait(1_200).task.done, attempt.wasEverStuck]).toEqual([2, false]);
   });
 
   it('after an unrelated action, or the right ones in an order that works', () => {
