@@ -201,7 +201,7 @@ describe('two members', () => {
     members = await laptops.cluster('Ana', 'Bo');
     const [first, second] = members as [MemberProcess, MemberProcess];
     ({ note: shared } = await first.call('notes.create', { title: 'Camp' }));
-    await first.call('notes.edit', { note: shared, splices: [{ from: 0, to: 0, insert: 'one two' }] });
+    await first.call('notes.edit', { note: shared, splices: [{ from: 0, to: 0, insert: 'one two' }], committed: true });
     await second.call('notes.list', { linearizable: true });
     ana = await Window.open(first);
     bo = await Window.open(second);
