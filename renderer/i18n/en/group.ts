@@ -186,7 +186,7 @@ export const groupEn = {
     meanwhile: 'The notes will be downloaded again from the other laptops, and then your unsent changes will sync.',
     nobodyKnown: 'This laptop has lost its list of members. Leave the group, then ask to rejoin.',
     noMajorityTwo: (by: string): string =>
-      `In a group of two, choose “What can I do?” on ${by} and continue without this laptop. It can rejoin afterwards.`,
+      `In a group of two, open the Laptops page on ${by}, choose “A laptop is lost…” and continue without this laptop. It can rejoin afterwards.`,
     keptIn: 'Damaged files',
     found: 'Problem',
     since: 'Since',
