@@ -2,6 +2,7 @@ import type { ChangeSet, EditorState } from '@codemirror/state';
 import { ExcerptEditor } from '../../../src/markdown/typing/excerpt-editor.ts';
 import { isHarmless } from '../../../src/markdown/typing/harmless-splices.ts';
 import { headlessEditor } from '../../../src/markdown/typing/headless-editor.ts';
+import { asDeletedWord, withEscapedPipes } from '../../../src/markdown/typing/predicted-splices.ts';
 import { typingFilters } from '../../../src/markdown/typing/syntax.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { IndexedChanges } from '../../../src/text/indexed-changes.ts';
@@ -13,16 +14,18 @@ import { threadsField } from '../comments/threads.ts';
  * be fully parsed, and `splices` sorted.
  */
 export function typeSplices(note: EditorState, splices: readonly Splice[]): ChangeSet {
-  const typed = new Set(adjoiningRuns(splices).flatMap((run) => (isHarmless(note, joined(run)) ? [] : run)));
-  const harmless = note.changes(splices.filter((splice) => !typed.has(splice)));
-  if (typed.size === 0) return harmless;
-  const rest = harmless.empty ? note : headlessEditor(harmless.apply(note.doc).toString());
+  const runs = adjoiningRuns(splices);
+  const outcomes = runs.map((run, index) => outcomeOf(note, run, runs[index - 1]?.at(-1), runs[index + 1]?.[0]));
+  const typed = runs.filter((_, index) => outcomes[index] === null).flat();
+  const known = note.changes(outcomes.flatMap((outcome) => outcome ?? []));
+  if (typed.length === 0) return known;
+  const rest = known.empty ? note : headlessEditor(known.apply(note.doc).toString());
   const editor = new ExcerptEditor(
     rest,
     headlessEditor('', null, [note.facet(typingFilters), threadsField, keepComments]),
   );
-  const moved = IndexedChanges.of(harmless);
-  for (const { insert, ...range } of [...typed].reverse()) {
+  const moved = IndexedChanges.of(known);
+  for (const { insert, ...range } of typed.toReversed()) {
     const [from, to] = [moved.mapPos(range.from), moved.mapPos(range.to)];
     editor.edit({ from, to }, (excerpt, original) => {
       const anchor = original.mapPos(from, from < to ? 1 : -1);
@@ -33,7 +36,17 @@ export function typeSplices(note: EditorState, splices: readonly Splice[]): Chan
       return state.update(state.replaceSelection(insert), { userEvent: 'input' });
     });
   }
-  return harmless.compose(editor.changes.toChangeSet());
+  return known.compose(editor.changes.toChangeSet());
+}
+
+/** Returns what typing a run would change, or null if only typing it can tell. */
+function outcomeOf(note: EditorState, run: Splice[], previous?: Splice, next?: Splice): Splice[] | Splice | null {
+  const splice = joined(run);
+  if (isHarmless(note, splice)) return run;
+  if (run.length > 1) return null;
+  const line = note.doc.lineAt(splice.from);
+  const isAloneInLine = (previous?.to ?? -1) < line.from && (next?.from ?? Infinity) > line.to;
+  return withEscapedPipes(note, splice) ?? (isAloneInLine ? asDeletedWord(note, splice) : null);
 }
 
 /** Splices without a gap change each other's neighbours, so they can only be checked together. */

@@ -34,7 +34,7 @@ interface LineEdit {
 }
 
 /** Starts of a line that are no marker, fence, rule, definition or indentation. */
-const plainStart = /^(?:[*_~=`#("'@]{0,2}[^\s!-@[-`{-~]|\[{1,2}\p{L}{2}(?!.*\]:)|\d+[^\d.)])/u;
+export const plainStart = /^(?:[*_~=`#("'@]{0,2}[^\s!-@[-`{-~]|\[{1,2}\p{L}{2}(?!.*\]:)|\d+[^\d.)])/u;
 const longestStart = 100;
 const letters = /^\p{L}[\p{L}\p{M} ]+\p{L}$/u;
 

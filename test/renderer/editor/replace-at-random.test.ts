@@ -107,6 +107,33 @@ it.each([
   expectSameAsTyping(text, search, replace);
 });
 
+const wordPlaces = [
+  'X a',
+  'a X b',
+  'X X X X X a',
+  'X 1. a',
+  '- a\n\nX b',
+  '- X a\n- b',
+  '- X a\n  - b',
+  '- X a\n\n  b',
+  '- [ ] X a\n  - b',
+  '- a\n  X b\n  - c',
+  '> X a\n> b',
+  '# X a',
+  '   X a',
+  '~~a X b~~',
+  '*a* X b',
+  'a\\\nX b',
+  'a {==X==}{>>Why?<<} b',
+  '| X a | b |\n| - | - |\n| `X` | X |\n|X a|b|',
+  'X a | b\n-|-\nc | X',
+];
+
+it.for(wordPlaces)('deletes a word, or puts a pipe in it, as typing does in %j', (place) => {
+  for (const word of ['tea', '**tea**'])
+    for (const replace of ['', 'b|c', '|']) expectSameAsTyping(place.replaceAll('X', word), 'tea', replace);
+});
+
 it.for(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 200)))('replaces as typing does, with seed %i', (seed) => {
   const notes = new RandomNoteGenerator(seededRandom(seed));
   const text = `${longBlock(notes)}\n\n${notes.note()}`;
