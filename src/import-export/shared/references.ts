@@ -7,6 +7,7 @@ import { isInTable } from '../../markdown/hidden-marks.ts';
 import { headingNodes, isOneOf } from '../../markdown/node-kinds.ts';
 import { urlNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
 import { decodeUrl } from '../../markdown/places.ts';
+import { SelectiveParser } from '../../markdown/selective-parser.ts';
 
 export interface FileReference extends SourceRange {
   /**
@@ -36,6 +37,9 @@ export interface FileReference extends SourceRange {
 }
 
 export const imageExtension = /\.(?:png|jpe?g|gif|webp|svg|bmp|tiff?|heic|avif)$/i;
+
+/** Parses only the blocks that `referencesIn` needs. Full parses took a tenth of an import's CPU time. */
+export const referenceParser = new SelectiveParser((text) => /[[<]|\(\(/.test(text));
 
 /**
  * Returns the references in document order, skipping code, complete URLs and links within the file. They can only nest

@@ -49,6 +49,10 @@ interface LineEvent {
 }
 
 export function draftVersions(draft: StampedNote, committed: StampedNote | null): DraftVersion[] {
+  const [first, second] = draft.runs.slice();
+  const soleEdit = committed === null && second === undefined && draft.earlier.length === 0 ? first?.edit : null;
+  // An imported note has only one version, so its lines need not be replayed.
+  if (soleEdit !== null && soleEdit !== undefined) return [{ edits: firstAndLast([soleEdit]), back: [] }];
   const [old, lines] = [committed === null ? [] : linesOf(committed), linesOf(draft)];
   const known = committed?.vector ?? new Map<string, number>();
   const earlier = draft.earlier.filter(({ until }) => !hasSeen(known, until));
