@@ -120,6 +120,17 @@ export function* buildAgendaIncrementally(text: string, reader: AgendaReader): G
   return { isTemplate: isTemplate(tags), tasks, mentions, threads, dependsOnNames: mayHaveMentionsOrComments(text) };
 }
 
+/** A quick check without parsing. If it returns false, the text has no comment and does not mention the reader. */
+export function* mayAddress(text: string, { name, group }: AgendaReader): Generator<void, boolean> {
+  // Every comment mark has a brace, and can split a name.
+  if (/[{}]/.test(text)) return true;
+  for (const mention of group.mentionsInSteps(text)) {
+    if (mention?.name === name) return true;
+    yield;
+  }
+  return false;
+}
+
 /** Each list is in document order. */
 function* nodesOf(
   note: ParsedNote,

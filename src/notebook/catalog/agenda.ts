@@ -8,6 +8,7 @@ import { GroupNames } from '../../markdown/agenda/mentions.ts';
 import {
   buildAgendaIncrementally,
   emptyAgenda,
+  mayAddress,
   type AgendaComment,
   type AgendaReader,
   type NoteAgenda,
@@ -82,6 +83,8 @@ const byDate = (a: FoundTask, b: FoundTask): number => compareTasks(a.task, b.ta
 export class Agenda {
   readonly #options: AgendaOptions;
   readonly #read = new WeakMap<Text, { readonly agenda: NoteAgenda; readonly namesKey: string }>();
+  /** The texts that have nothing for the inbox, with the `namesKey` for which that is true. */
+  readonly #unaddressed = new WeakMap<Text, string>();
 
   constructor(options: AgendaOptions) {
     this.#options = options;
@@ -129,11 +132,12 @@ export class Agenda {
   async ownLinesIn(notes: Iterable<InboxSource>): Promise<Map<SearchableNote, InboxItem[]>> {
     const reader = this.reader();
     const found = new Map<SearchableNote, InboxItem[]>();
-    await this.#visit(notes, reader, (source, agenda) => {
+    const visit = (source: SearchableNote, agenda: NoteAgenda): void => {
       const closed = visibleThreads(this.#options, source.note, this.#closedIn(source));
       const lines = ownLines(source, agenda, closed, reader);
       if (lines.length > 0) found.set(source, lines);
-    });
+    };
+    await runInSlices(this.#options.clock, this.#visitAddressed(notes, reader, visit), sliceMs, {});
     return found;
   }
 
@@ -185,6 +189,26 @@ export class Agenda {
       if (!isEmpty && !agenda.isTemplate) visit(note, agenda);
       yield;
     }
+  }
+
+  /** Like `#visitInSteps`, but does not parse the notes that are only for others, as most are in a colleague's import. */
+  *#visitAddressed(
+    notes: Iterable<SearchableNote>,
+    reader: OwnPerson,
+    visit: (note: SearchableNote, agenda: NoteAgenda) => void,
+  ): Generator<void, void> {
+    for (const note of notes) {
+      if (this.#closedIn(note).length > 0 || (yield* this.#mayAddress(note.text, reader)))
+        yield* this.#visitInSteps([note], reader, visit);
+      else yield;
+    }
+  }
+
+  *#mayAddress(text: Text, reader: OwnPerson): Generator<void, boolean> {
+    if (this.#unaddressed.get(text) === reader.namesKey) return false;
+    if (this.#known(text, reader) !== null || (yield* mayAddress(text.toString(), reader))) return true;
+    this.#unaddressed.set(text, reader.namesKey);
+    return false;
   }
 
   #known(text: Text, { namesKey }: OwnPerson): NoteAgenda | null {

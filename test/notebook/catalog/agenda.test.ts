@@ -72,6 +72,17 @@ it('notes are rescanned for mentions and tasks after a name change', async () =>
   expect(await tasksOf(ana, true)).toEqual(['@Nita books']);
 });
 
+it('the inbox finds a name that a comment splits, and one that the user takes later', async () => {
+  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  const inInbox = async (): Promise<string[]> =>
+    (await ana.call('inbox.list', {})).mentions.lines.map(({ text }) => text).sort();
+  await writeNote(ana, 'Plan', 'Ask @Nita');
+  await writeNote(ana, 'Trip', `Tell @{==Ana==}${comment('Ana', 'Me?')}`);
+  expect(await inInbox()).toEqual(['Tell @Ana']);
+  await ana.call('setName', { name: 'Nita' });
+  await laptops.poll(inInbox).toEqual(['Ask @Nita', 'Tell @Ana']);
+});
+
 it('a task can be assigned and ticked without a majority, and the person who assigned it sees the tick', async () => {
   const members = await laptops.cluster('Ana', 'Bo', 'Chen', 'Dee');
   const [ana, bo, ...away] = members as [MemberProcess, MemberProcess, ...MemberProcess[]];
