@@ -49,7 +49,7 @@ async function useEach(app: DesktopApp): Promise<BenchResults> {
   await time('calendar', { action: click('open-calendar'), isShown: `document.querySelector('[data-has-note]')` });
   await app.page.keyboard.press('Escape');
   await time('yesterday', { action: click('previous-day'), isShown: showsDay(addDays(today, -1)) });
-  await time('saveStatus', { action: click('saved', 'button'), isShown: element('save-details') });
+  await time('saveStatus', { action: click('saved', 'button'), isShown: element('save-details', '*') });
   await app.page.keyboard.press('Escape');
   await app.get('open-search').click();
   await app.get('search-input').waitFor();
