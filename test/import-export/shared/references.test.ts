@@ -4,20 +4,19 @@ import { referenceParser, referencesIn } from '../../../src/import-export/shared
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 
 const blockReference = '((6512bd43-d9ca-46e0-8b65-2dca0a1b2c3d))';
+const references = [blockReference, '[[Plan]]', '![a](b c.png)', '[a][map]', '[map]: map.pdf', '<img src="a.png">'];
+const otherText = [`\`${blockReference}\``, '<a href="a.md">b', '</a>', 'text', '```', '%%', '---', 'a | [[b]]', '-|-'];
 
 const line = fc.tuple(
   fc.constantFrom('', '', '', '  ', '    ', '> ', '- ', '- [ ] ', '# '),
-  fc.constantFrom(
-    ...['[[Plan]]', '![a](b c.png)', '[a][map]', '[map]: map.pdf', '<img src="a.png">', '<a href="a.md">b', '</a>'],
-    ...[blockReference, `\`${blockReference}\``, 'text', 'text', '```', '%%', '---', 'a | [[b]]', '-|-'],
-  ),
+  fc.constantFrom(...references, ...otherText),
   fc.constantFrom('\n', '\n\n', '\n\n', ' '),
 );
 
-it('finds the same references in a selective parse as in a full one', () => {
+it('finds the same references in a selective parse as in a full one', async () => {
   const notes = fc.array(line, { maxLength: 12, size: 'max' }).map((lines) => lines.flat().join(''));
   const agrees = (text: string): void => {
     expect(referencesIn(text, runToCompletion(referenceParser.parse(text)))).toEqual(referencesIn(text));
   };
-  fc.assert(fc.property(notes, agrees), { numRuns: 500 });
+  await fc.assert(fc.property(notes, agrees), { numRuns: 500 });
 });
