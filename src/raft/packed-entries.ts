@@ -52,19 +52,19 @@ function isSmall(entry: LogEntry): entry is CommandEntry {
 /** A slice of the columns. Entry objects for small commands are created on access. */
 class PackedEntries implements EntryRun {
   readonly length: number;
-  private readonly columns: Columns;
-  private readonly from: number;
+  readonly #columns: Columns;
+  readonly #from: number;
 
   constructor(columns: Columns, from: number, to: number) {
-    this.columns = columns;
-    this.from = from;
+    this.#columns = columns;
+    this.#from = from;
     this.length = to - from;
   }
 
   at(position: number): LogEntry | undefined {
     if (position < 0 || position >= this.length) return undefined;
-    const { firstIndex, terms, authors, sequences, ends, payloads } = this.columns;
-    const row = this.from + position;
+    const { firstIndex, terms, authors, sequences, ends, payloads } = this.#columns;
+    const row = this.#from + position;
     const member = authors[row];
     if (typeof member !== 'string') return member;
     const payload = payloads.subarray(row === 0 ? 0 : ends[row - 1], ends[row]);
@@ -73,7 +73,7 @@ class PackedEntries implements EntryRun {
   }
 
   slice(from: number, to: number): EntryRun {
-    return new PackedEntries(this.columns, this.from + from, this.from + to);
+    return new PackedEntries(this.#columns, this.#from + from, this.#from + to);
   }
 
   *[Symbol.iterator](): Generator<LogEntry> {

@@ -48,9 +48,9 @@ interface CatchUpRound {
  * ignored.
  */
 export class Progress {
-  private match = asLogIndex(0);
-  private next: LogIndex;
-  private sending: Sending = { type: 'probing', awaitingAnswer: false };
+  #match = asLogIndex(0);
+  #next: LogIndex;
+  #sending: Sending = { type: 'probing', awaitingAnswer: false };
 
   readonly firstRound: number;
   /** The latest round that this member answered. */
@@ -81,47 +81,47 @@ export class Progress {
   catchUp: CatchUpRound;
 
   constructor(nextIndex: LogIndex, firstRound: number, startedAtMs: number) {
-    this.next = nextIndex;
+    this.#next = nextIndex;
     this.firstRound = firstRound;
     this.askedAtMs = startedAtMs;
     this.catchUp = { targetIndex: asLogIndex(nextIndex - 1), startedAtMs };
-    this.check();
+    this.#check();
   }
 
   /** The durable log of this member matches the leader's log up to here. */
   get matchIndex(): LogIndex {
-    return this.match;
+    return this.#match;
   }
 
   /** The next entry to send. */
   get nextIndex(): LogIndex {
-    return this.next;
+    return this.#next;
   }
 
   get state(): Sending['type'] {
-    return this.sending.type;
+    return this.#sending.type;
   }
 
   /** Limits the appends in flight. */
   get canSendEntries(): boolean {
-    if (this.sending.type === 'snapshotting') return false;
-    if (this.sending.type === 'probing') return !this.sending.awaitingAnswer;
-    const { inFlight } = this.sending;
+    if (this.#sending.type === 'snapshotting') return false;
+    if (this.#sending.type === 'probing') return !this.#sending.awaitingAnswer;
+    const { inFlight } = this.#sending;
     const bytes = inFlight.reduce((sum, append) => sum + append.bytes, 0);
     return inFlight.length < limits.inFlightAppends && bytes < limits.inFlightBytes;
   }
 
   /** Records that entries up to `lastIndex` were sent. */
   sentEntries(lastIndex: LogIndex, bytes: number): void {
-    invariant(lastIndex >= this.next, 'entries are sent in order');
-    invariant(this.sending.type !== 'snapshotting', 'no entries are sent before the snapshot arrived');
-    if (this.sending.type === 'probing') {
-      this.sending = { type: 'probing', awaitingAnswer: true };
+    invariant(lastIndex >= this.#next, 'entries are sent in order');
+    invariant(this.#sending.type !== 'snapshotting', 'no entries are sent before the snapshot arrived');
+    if (this.#sending.type === 'probing') {
+      this.#sending = { type: 'probing', awaitingAnswer: true };
     } else {
-      this.sending.inFlight.push({ lastIndex, bytes });
-      this.next = asLogIndex(lastIndex + 1);
+      this.#sending.inFlight.push({ lastIndex, bytes });
+      this.#next = asLogIndex(lastIndex + 1);
     }
-    this.check();
+    this.#check();
   }
 
   /**
@@ -130,27 +130,27 @@ export class Progress {
   accepted(matchIndex: LogIndex, isFull = false): void {
     this.isFull = isFull;
     if (this.pendingJoinIndex !== null && matchIndex >= this.pendingJoinIndex) this.pendingJoinIndex = null;
-    this.match = asLogIndex(Math.max(this.match, matchIndex));
-    this.next = asLogIndex(Math.max(this.next, this.match + 1));
-    if (this.sending.type === 'snapshotting') {
+    this.#match = asLogIndex(Math.max(this.#match, matchIndex));
+    this.#next = asLogIndex(Math.max(this.#next, this.#match + 1));
+    if (this.#sending.type === 'snapshotting') {
       // The next entries must follow the snapshot. An acknowledgement from before its arrival changes nothing yet.
-      if (this.match < this.sending.attempt.snapshot.index) return this.check();
+      if (this.#match < this.#sending.attempt.snapshot.index) return this.#check();
       this.needsLogAfterSnapshot = true;
-      this.sending = { type: 'replicating', inFlight: [] };
-    } else if (this.sending.type === 'probing') {
-      this.next = asLogIndex(this.match + 1);
-      this.sending = { type: 'replicating', inFlight: [] };
+      this.#sending = { type: 'replicating', inFlight: [] };
+    } else if (this.#sending.type === 'probing') {
+      this.#next = asLogIndex(this.#match + 1);
+      this.#sending = { type: 'replicating', inFlight: [] };
     } else if (isFull) {
       // A member with a full disk drops the entries in flight. They are resent when it has disk space.
-      this.next = asLogIndex(this.match + 1);
-      this.sending = { type: 'replicating', inFlight: [] };
+      this.#next = asLogIndex(this.#match + 1);
+      this.#sending = { type: 'replicating', inFlight: [] };
     } else {
-      this.sending = {
+      this.#sending = {
         type: 'replicating',
-        inFlight: this.sending.inFlight.filter((append) => append.lastIndex > this.match),
+        inFlight: this.#sending.inFlight.filter((append) => append.lastIndex > this.#match),
       };
     }
-    this.check();
+    this.#check();
   }
 
   /**
@@ -158,35 +158,35 @@ export class Progress {
    * to outdated appends change nothing.
    */
   rejected(rejectedIndex: LogIndex, suggestedIndex: LogIndex): void {
-    if (this.sending.type === 'snapshotting') return; // the answer to a heartbeat, before the snapshot arrived
+    if (this.#sending.type === 'snapshotting') return; // the answer to a heartbeat, before the snapshot arrived
     const stale =
-      this.sending.type === 'probing'
-        ? rejectedIndex !== this.next - 1
-        : rejectedIndex <= this.match || rejectedIndex >= this.next;
-    if (stale || rejectedIndex <= this.match) return;
-    this.next = asLogIndex(Math.max(this.match + 1, Math.min(suggestedIndex + 1, rejectedIndex)));
-    this.sending = { type: 'probing', awaitingAnswer: false };
-    this.check();
+      this.#sending.type === 'probing'
+        ? rejectedIndex !== this.#next - 1
+        : rejectedIndex <= this.#match || rejectedIndex >= this.#next;
+    if (stale || rejectedIndex <= this.#match) return;
+    this.#next = asLogIndex(Math.max(this.#match + 1, Math.min(suggestedIndex + 1, rejectedIndex)));
+    this.#sending = { type: 'probing', awaitingAnswer: false };
+    this.#check();
   }
 
   /** The snapshot that is offered or sent. */
   get snapshotAttempt(): SnapshotAttempt | null {
-    return this.sending.type === 'snapshotting' ? this.sending.attempt : null;
+    return this.#sending.type === 'snapshotting' ? this.#sending.attempt : null;
   }
 
   /** Starts a snapshot transfer, because the member needs compacted entries. Nothing else is sent until it ends. */
   offerSnapshot(session: number, snapshot: SnapshotMetadata): void {
-    invariant(snapshot.index > this.match, 'a snapshot contains entries that the member lacks');
-    this.sending = { type: 'snapshotting', attempt: { session, snapshot, isAccepted: false } };
-    this.next = asLogIndex(snapshot.index + 1);
-    this.check();
+    invariant(snapshot.index > this.#match, 'a snapshot contains entries that the member lacks');
+    this.#sending = { type: 'snapshotting', attempt: { session, snapshot, isAccepted: false } };
+    this.#next = asLogIndex(snapshot.index + 1);
+    this.#check();
   }
 
   /** @returns true if the data must be sent now, because this is the first answer to the current attempt */
   snapshotAccepted(session: number): boolean {
     const attempt = this.snapshotAttempt;
     if (attempt === null || attempt.session !== session || attempt.isAccepted) return false;
-    this.sending = { type: 'snapshotting', attempt: { ...attempt, isAccepted: true } };
+    this.#sending = { type: 'snapshotting', attempt: { ...attempt, isAccepted: true } };
     return true;
   }
 
@@ -199,7 +199,7 @@ export class Progress {
     if (this.snapshotAttempt?.session !== session) return false;
     this.restartProbing();
     // The next heartbeat probes again. An immediate retry could fail in a loop.
-    this.sending = { type: 'probing', awaitingAnswer: true };
+    this.#sending = { type: 'probing', awaitingAnswer: true };
     return true;
   }
 
@@ -209,16 +209,16 @@ export class Progress {
    * old `matchIndex`.
    */
   restartProbing(): void {
-    if (this.sending.type !== 'probing') this.next = asLogIndex(this.match + 1);
-    this.match = asLogIndex(0);
-    this.sending = { type: 'probing', awaitingAnswer: false };
+    if (this.#sending.type !== 'probing') this.#next = asLogIndex(this.#match + 1);
+    this.#match = asLogIndex(0);
+    this.#sending = { type: 'probing', awaitingAnswer: false };
     this.needsLogAfterSnapshot = false;
     this.isFull = false;
     this.sentCommitIndex = asLogIndex(0);
-    this.check();
+    this.#check();
   }
 
-  private check(): void {
-    invariant(this.match >= 0 && this.match < this.next, () => `match ${this.match} < next ${this.next}`);
+  #check(): void {
+    invariant(this.#match >= 0 && this.#match < this.#next, () => `match ${this.#match} < next ${this.#next}`);
   }
 }

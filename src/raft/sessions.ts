@@ -18,15 +18,15 @@ export function numberInSession(sequence: Sequence): number {
  * command after a gap is rejected, because an earlier command was lost. The proposer then sends both again, in order.
  */
 export class SessionTable {
-  private applied: Map<MemberId, Sequence>;
+  #applied: Map<MemberId, Sequence>;
 
   constructor(snapshot: SessionSnapshot = []) {
-    this.applied = new Map(snapshot);
+    this.#applied = new Map(snapshot);
   }
 
   /** Returns how the state machine must handle a command, without changing the table. */
   disposition(member: MemberId, sequence: Sequence): Disposition {
-    const last = this.applied.get(member);
+    const last = this.#applied.get(member);
     const startsSession = numberInSession(sequence) === 1;
     if (last === undefined) return startsSession ? 'apply' : 'out-of-order';
     if (sequence <= last) return 'duplicate';
@@ -37,20 +37,20 @@ export class SessionTable {
   /** Returns how the state machine must handle the next command in the log, and records it if it is applied. */
   admit(member: MemberId, sequence: Sequence): Disposition {
     const disposition = this.disposition(member, sequence);
-    if (disposition === 'apply') this.applied.set(member, sequence);
+    if (disposition === 'apply') this.#applied.set(member, sequence);
     return disposition;
   }
 
   lastApplied(member: MemberId): Sequence | null {
-    return this.applied.get(member) ?? null;
+    return this.#applied.get(member) ?? null;
   }
 
   /** Replaces the table with the table of an installed snapshot. */
   restore(snapshot: SessionSnapshot): void {
-    this.applied = new Map(snapshot);
+    this.#applied = new Map(snapshot);
   }
 
   snapshot(): SessionSnapshot {
-    return [...this.applied];
+    return [...this.#applied];
   }
 }

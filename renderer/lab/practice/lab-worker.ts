@@ -2,28 +2,28 @@ import type { LabFrame, LabRequest } from './session.ts';
 
 /** A lab in its own thread. */
 export class LabWorker {
-  private readonly worker: Worker;
+  readonly #worker: Worker;
   /** Responses arrive in request order. */
-  private readonly waiting: ((frame: LabFrame | null) => void)[] = [];
+  readonly #waiting: ((frame: LabFrame | null) => void)[] = [];
 
   constructor(worker: Worker, onFrame: (frame: LabFrame) => void) {
-    this.worker = worker;
-    this.worker.addEventListener('message', ({ data }: MessageEvent<LabFrame>) => {
+    this.#worker = worker;
+    this.#worker.addEventListener('message', ({ data }: MessageEvent<LabFrame>) => {
       onFrame(data);
-      this.waiting.shift()?.(data);
+      this.#waiting.shift()?.(data);
     });
-    this.worker.addEventListener('error', () => this.waiting.shift()?.(null));
+    this.#worker.addEventListener('error', () => this.#waiting.shift()?.(null));
   }
 
   get isBusy(): boolean {
-    return this.waiting.length > 0;
+    return this.#waiting.length > 0;
   }
 
   /** Resolves to null if the simulation throws. */
   request(request: LabRequest): Promise<LabFrame | null> {
     return new Promise((resolve) => {
-      this.waiting.push(resolve);
-      this.worker.postMessage(request);
+      this.#waiting.push(resolve);
+      this.#worker.postMessage(request);
     });
   }
 }

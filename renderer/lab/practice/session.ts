@@ -94,119 +94,118 @@ export interface TaskState extends LinkedTask {
 
 /** The lab that one window shows. */
 export class LabSession {
-  private readonly cores: LabCores;
-  private lab: Lab;
-  private shownMs = 0;
-  private discarded: Readonly<{ lab: Lab; shownMs: number; tasks: readonly TaskProgress[]; wasReset: boolean }> | null =
-    null;
+  readonly #cores: LabCores;
+  #lab: Lab;
+  #shownMs = 0;
+  #discarded: Readonly<{ lab: Lab; shownMs: number; tasks: readonly TaskProgress[]; wasReset: boolean }> | null = null;
   /** The tasks that have begun in this run. The last one is current. */
-  private tasks: readonly TaskProgress[] = [];
-  private isSolving = false;
+  #tasks: readonly TaskProgress[] = [];
+  #isSolving = false;
   /** True if the first of `tasks` began by replacing an earlier run of its lesson. */
-  private wasReset = false;
-  private isBorrowed = false;
-  private readonly stuckWatch = new StuckWatch();
-  private sent: LabView | null = null;
-  private historyMs = 0;
-  private sentHistory: readonly PastMessage[] = [];
+  #wasReset = false;
+  #isBorrowed = false;
+  readonly #stuckWatch = new StuckWatch();
+  #sent: LabView | null = null;
+  #historyMs = 0;
+  #sentHistory: readonly PastMessage[] = [];
 
   constructor(cores: LabCores) {
-    this.cores = cores;
-    this.lab = new Lab(cores.correct, { seed: 0, members: 1, actions: [], atMs: 0 });
+    this.#cores = cores;
+    this.#lab = new Lab(cores.correct, { seed: 0, members: 1, actions: [], atMs: 0 });
   }
 
   handle(request: LabRequest): LabFrame {
-    const before = this.discarded;
-    const isPossible = this.perform(request);
-    const hasForked = this.discarded !== null && this.discarded !== before;
+    const before = this.#discarded;
+    const isPossible = this.#perform(request);
+    const hasForked = this.#discarded !== null && this.#discarded !== before;
     const isRunning = request.type === 'show' && !request.withTimeline;
     return {
-      ...this.changes(),
-      history: this.changedHistory(),
-      endMs: this.lab.nowMs,
-      timeline: isRunning ? null : this.lab.timeline(),
-      setUp: this.lab.setUp,
-      task: this.taskState(),
-      moment: isRunning ? null : encodeMoment(this.lab.moment(this.shownMs)),
-      recording: isRunning ? null : encodeMoment(this.lab.moment()),
+      ...this.#changes(),
+      history: this.#changedHistory(),
+      endMs: this.#lab.nowMs,
+      timeline: isRunning ? null : this.#lab.timeline(),
+      setUp: this.#lab.setUp,
+      task: this.#taskState(),
+      moment: isRunning ? null : encodeMoment(this.#lab.moment(this.#shownMs)),
+      recording: isRunning ? null : encodeMoment(this.#lab.moment()),
       isRefused: !isPossible,
       hasForked,
-      needsLookAhead: !this.isSolving && this.progress !== null && this.stuckWatch.isDue(this.progress, this.lab),
+      needsLookAhead: !this.#isSolving && this.#progress !== null && this.#stuckWatch.isDue(this.#progress, this.#lab),
     };
   }
 
-  private get progress(): TaskProgress | null {
-    return this.tasks.at(-1) ?? null;
+  get #progress(): TaskProgress | null {
+    return this.#tasks.at(-1) ?? null;
   }
 
   /** Returns false if an action was impossible. */
-  private perform(request: LabRequest): boolean {
+  #perform(request: LabRequest): boolean {
     switch (request.type) {
       case 'begin':
-        this.begin(request.from, request.position ?? 0, request.task);
-        this.shownMs = Math.min(this.lab.nowMs, request.shownMs ?? Infinity);
+        this.#begin(request.from, request.position ?? 0, request.task);
+        this.#shownMs = Math.min(this.#lab.nowMs, request.shownMs ?? Infinity);
         return true;
       case 'show':
-        this.advance(request.atMs);
+        this.#advance(request.atMs);
         return true;
       case 'keep-history':
-        this.historyMs = request.ms;
+        this.#historyMs = request.ms;
         return true;
       case 'stay':
         return true;
       case 'step':
-        this.step(request.isBack);
+        this.#step(request.isBack);
         return true;
       case 'act':
-        this.isSolving = false;
-        return this.act(request.actions);
+        this.#isSolving = false;
+        return this.#act(request.actions);
       case 'solve': {
-        this.reachSolvableMoment();
-        this.isSolving = true;
-        return this.act(this.progress?.task.solution?.(this.lab.view()) ?? []);
+        this.#reachSolvableMoment();
+        this.#isSolving = true;
+        return this.#act(this.#progress?.task.solution?.(this.#lab.view()) ?? []);
       }
       case 'continue':
-        this.fork();
+        this.#fork();
         return true;
       case 'return':
-        if (this.discarded === null) return false;
-        ({ lab: this.lab, shownMs: this.shownMs, tasks: this.tasks, wasReset: this.wasReset } = this.discarded);
-        this.discarded = null;
-        this.isSolving = false;
+        if (this.#discarded === null) return false;
+        ({ lab: this.#lab, shownMs: this.#shownMs, tasks: this.#tasks, wasReset: this.#wasReset } = this.#discarded);
+        this.#discarded = null;
+        this.#isSolving = false;
         return true;
       case 'next-task':
-        this.startNextTask();
+        this.#startNextTask();
         return true;
       case 'restart-task':
-        this.discarded = null;
-        this.isSolving = false;
-        if (this.progress !== null) this.restartAt(this.progress.lesson, this.progress.position);
+        this.#discarded = null;
+        this.#isSolving = false;
+        if (this.#progress !== null) this.#restartAt(this.#progress.lesson, this.#progress.position);
         return true;
       case 'look-ahead':
-        if (this.progress !== null) this.stuckWatch.lookAhead(this.progress, this.lab);
+        if (this.#progress !== null) this.#stuckWatch.lookAhead(this.#progress, this.#lab);
         return true;
     }
   }
 
-  private begin(from: string | LabMoment, position: number, task?: LinkedTask): void {
+  #begin(from: string | LabMoment, position: number, task?: LinkedTask): void {
     const lesson = lessons.find(({ id }) => id === (task?.lesson ?? from));
-    this.discarded = null;
-    this.tasks = [];
-    this.isSolving = this.wasReset = this.isBorrowed = false;
+    this.#discarded = null;
+    this.#tasks = [];
+    this.#isSolving = this.#wasReset = this.#isBorrowed = false;
     if (typeof from !== 'string') {
-      if (lesson === undefined || task === undefined) this.lab = this.labAt(from);
-      else this.replayTask(from, lesson, task);
+      if (lesson === undefined || task === undefined) this.#lab = this.#labAt(from);
+      else this.#replayTask(from, lesson, task);
     } else if (lesson === undefined) throw new Error('There is no such lesson.');
-    else this.restartAt(lesson, position);
+    else this.#restartAt(lesson, position);
   }
 
-  private labAt(moment: LabMoment): Lab {
-    return new Lab(this.cores[moment.bug ?? 'correct'], moment);
+  #labAt(moment: LabMoment): Lab {
+    return new Lab(this.#cores[moment.bug ?? 'correct'], moment);
   }
 
   /** Replays a linked task, to tick off the statements that were true at the linked moment. */
-  private replayTask(moment: LabMoment, lesson: Lesson, { task, atMs, earlierActions }: LinkedTask): void {
-    const lab = this.labAt({ ...moment, atMs, actions: moment.actions.slice(0, earlierActions) });
+  #replayTask(moment: LabMoment, lesson: Lesson, { task, atMs, earlierActions }: LinkedTask): void {
+    const lab = this.#labAt({ ...moment, atMs, actions: moment.actions.slice(0, earlierActions) });
     const progress = new TaskProgress(lesson, task, lab);
     const runTo = (toMs: number): void => {
       // A link may be hours long, and checking is slow.
@@ -219,85 +218,93 @@ export class LabSession {
       progress.update(lab);
     }
     runTo(moment.atMs);
-    this.lab = lab;
-    this.tasks = [progress];
-    this.isBorrowed = task > 0 || encodeMoment(moment) !== encodeMoment(lesson.tasks[0].begin);
+    this.#lab = lab;
+    this.#tasks = [progress];
+    this.#isBorrowed = task > 0 || encodeMoment(moment) !== encodeMoment(lesson.tasks[0].begin);
   }
 
   /** Replaces the run by one in which the task has just begun. */
-  private restartAt(lesson: Lesson, position: number): void {
-    this.wasReset = this.progress !== null;
-    this.lab = labForTask(this.cores, lesson, position);
-    this.shownMs = this.lab.nowMs;
-    this.tasks = [new TaskProgress(lesson, position, this.lab)];
+  #restartAt(lesson: Lesson, position: number): void {
+    this.#wasReset = this.#progress !== null;
+    this.#lab = labForTask(this.#cores, lesson, position);
+    this.#shownMs = this.#lab.nowMs;
+    this.#tasks = [new TaskProgress(lesson, position, this.#lab)];
   }
 
   /** Keeps the user's run only if it fits the next task's description, and the task can be solved from there. */
-  private startNextTask(): void {
-    const { progress } = this;
+  #startNextTask(): void {
+    const progress = this.#progress;
     const task = progress?.lesson.tasks[progress.position + 1];
     if (progress?.isComplete !== true || task === undefined) return;
-    this.finishMillisecond();
-    const { lab, tasks, wasReset } = this;
+    this.#finishMillisecond();
+    const lab = this.#lab;
+    const tasks = this.#tasks;
+    const wasReset = this.#wasReset;
     const next = new TaskProgress(progress.lesson, progress.position + 1, lab);
-    this.restartAt(next.lesson, next.position);
-    this.discarded = null;
-    this.isSolving = false;
+    this.#restartAt(next.lesson, next.position);
+    this.#discarded = null;
+    this.#isSolving = false;
     if (task.begin !== undefined) return;
-    const fitsText = hasSameFaults(this.lab.view(), lab.view()) && task.fits?.(lab.view()) !== false;
+    const fitsText = hasSameFaults(this.#lab.view(), lab.view()) && task.fits?.(lab.view()) !== false;
     if (!fitsText || !next.isSolvable(lab)) return;
-    this.wasReset = wasReset;
-    this.lab = lab;
-    this.shownMs = lab.nowMs;
-    this.tasks = [...tasks, next];
+    this.#wasReset = wasReset;
+    this.#lab = lab;
+    this.#shownMs = lab.nowMs;
+    this.#tasks = [...tasks, next];
   }
 
   /** A lab can only be rewound to a whole millisecond. */
-  private finishMillisecond(): void {
-    this.lab.advance(Math.ceil(this.lab.nowMs));
-    this.shownMs = this.lab.nowMs;
+  #finishMillisecond(): void {
+    this.#lab.advance(Math.ceil(this.#lab.nowMs));
+    this.#shownMs = this.#lab.nowMs;
   }
 
   /** Restarts the current task if its solution no longer works. */
-  private reachSolvableMoment(): void {
-    const { lab, shownMs, tasks, wasReset, progress } = this;
+  #reachSolvableMoment(): void {
+    const lab = this.#lab;
+    const shownMs = this.#shownMs;
+    const tasks = this.#tasks;
+    const wasReset = this.#wasReset;
+    const progress = this.#progress;
     if (progress === null) return;
-    this.fork();
-    this.finishMillisecond();
-    if (this.tasks.length === tasks.length && this.progress?.isSolvable(this.lab) === true) return;
-    this.restartAt(progress.lesson, progress.position);
-    this.discarded = { lab, shownMs, tasks, wasReset };
+    this.#fork();
+    this.#finishMillisecond();
+    if (this.#tasks.length === tasks.length && this.#progress?.isSolvable(this.#lab) === true) return;
+    this.#restartAt(progress.lesson, progress.position);
+    this.#discarded = { lab, shownMs, tasks, wasReset };
   }
 
-  private advance(toMs: number): void {
-    const { lab, progress } = this;
+  #advance(toMs: number): void {
+    const lab = this.#lab;
+    const progress = this.#progress;
     if (progress === null) lab.advance(toMs);
     else progress.advance(lab, toMs);
-    this.shownMs = Math.min(toMs, lab.nowMs);
+    this.#shownMs = Math.min(toMs, lab.nowMs);
   }
 
   /** Rounds event times up, because shared moments use whole milliseconds. */
-  private step(isBack: boolean): void {
-    const { lab, shownMs } = this;
+  #step(isBack: boolean): void {
+    const lab = this.#lab;
+    const shownMs = this.#shownMs;
     if (!isBack && shownMs >= lab.nowMs) {
       lab.step();
       lab.advance(Math.ceil(lab.nowMs));
-      this.progress?.update(lab);
-      this.shownMs = lab.nowMs;
+      this.#progress?.update(lab);
+      this.#shownMs = lab.nowMs;
       return;
     }
     const times = lab.events(-1).map(({ atMs }) => Math.ceil(atMs));
-    this.shownMs = isBack
+    this.#shownMs = isBack
       ? (times.filter((atMs) => atMs < shownMs).at(-1) ?? 0)
       : Math.min(lab.nowMs, times.find((atMs) => atMs > shownMs) ?? lab.nowMs);
   }
 
-  private act(actions: readonly LabAction[]): boolean {
-    this.fork();
-    const isPossible = actions.map((action) => this.lab.act(action)).includes(true);
-    this.progress?.update(this.lab);
-    if (this.progress !== null) this.stuckWatch.acted(this.progress);
-    this.shownMs = this.lab.nowMs;
+  #act(actions: readonly LabAction[]): boolean {
+    this.#fork();
+    const isPossible = actions.map((action) => this.#lab.act(action)).includes(true);
+    this.#progress?.update(this.#lab);
+    if (this.#progress !== null) this.#stuckWatch.acted(this.#progress);
+    this.#shownMs = this.#lab.nowMs;
     return isPossible || actions.length === 0;
   }
 
@@ -305,28 +312,30 @@ export class LabSession {
    * Branches off from the current moment, if it is in the past. Never rewinds into a lesson's setup, which its tasks
    * need.
    */
-  private fork(): void {
-    if (this.shownMs >= this.lab.nowMs) return;
-    this.discarded = { lab: this.lab, shownMs: this.shownMs, tasks: this.tasks, wasReset: this.wasReset };
-    const [first] = this.tasks;
-    this.lab = this.lab.rewound(Math.max(this.shownMs, first?.start.atMs ?? 0));
-    this.shownMs = this.lab.nowMs;
-    this.isSolving = false;
-    this.tasks = this.tasks.flatMap((task) => task.rewound(this.lab) ?? []);
+  #fork(): void {
+    if (this.#shownMs >= this.#lab.nowMs) return;
+    this.#discarded = { lab: this.#lab, shownMs: this.#shownMs, tasks: this.#tasks, wasReset: this.#wasReset };
+    const [first] = this.#tasks;
+    this.#lab = this.#lab.rewound(Math.max(this.#shownMs, first?.start.atMs ?? 0));
+    this.#shownMs = this.#lab.nowMs;
+    this.#isSolving = false;
+    this.#tasks = this.#tasks.flatMap((task) => task.rewound(this.#lab) ?? []);
   }
 
-  private taskState(): TaskState | null {
-    const { progress, shownMs, isSolving } = this;
+  #taskState(): TaskState | null {
+    const progress = this.#progress;
+    const shownMs = this.#shownMs;
+    const isSolving = this.#isSolving;
     if (progress === null) return null;
     const { lesson, position, start, done } = progress;
     const ticked = progress.doneAt(shownMs);
     const answer = progress.answerAt(shownMs);
-    const isPresent = shownMs >= this.lab.nowMs;
+    const isPresent = shownMs >= this.#lab.nowMs;
     const isWaiting = progress.holdsTime && isPresent;
     const isUntouched = shownMs >= start.atMs && shownMs < progress.firstEventMs;
-    const isStuck = progress.hasStrayedAt(shownMs) || (!isSolving && isPresent && this.stuckWatch.isStuck(progress));
+    const isStuck = progress.hasStrayedAt(shownMs) || (!isSolving && isPresent && this.#stuckWatch.isStuck(progress));
     const hasSteps = progress.task.solution !== undefined;
-    const needsSteps = isWaiting || isStuck || (isPresent && !isSolving && this.stuckWatch.mustRepeat(progress));
+    const needsSteps = isWaiting || isStuck || (isPresent && !isSolving && this.#stuckWatch.mustRepeat(progress));
     return {
       lesson: lesson.id,
       task: position,
@@ -338,27 +347,29 @@ export class LabSession {
       isSolving,
       isWaiting,
       isUntouched,
-      wasReset: this.wasReset && progress === this.tasks[0],
+      wasReset: this.#wasReset && progress === this.#tasks[0],
       isStuck,
-      isFollowed: hasSteps && !needsSteps && progress.isFollowedAt(this.lab, shownMs),
-      isBorrowed: this.isBorrowed,
+      isFollowed: hasSteps && !needsSteps && progress.isFollowedAt(this.#lab, shownMs),
+      isBorrowed: this.#isBorrowed,
     };
   }
 
-  private changedHistory(): readonly PastMessage[] | null {
-    const { lab, shownMs, historyMs } = this;
+  #changedHistory(): readonly PastMessage[] | null {
+    const lab = this.#lab;
+    const shownMs = this.#shownMs;
+    const historyMs = this.#historyMs;
     const history = historyMs === 0 ? [] : lab.messagesBetween(shownMs - historyMs, shownMs);
-    if (haveSameItems(history, this.sentHistory)) return null;
-    this.sentHistory = history;
+    if (haveSameItems(history, this.#sentHistory)) return null;
+    this.#sentHistory = history;
     return history;
   }
 
-  private changes(): Pick<LabFrame, 'view' | 'members'> {
-    const previous = this.sent;
-    const next = this.lab.view(this.shownMs);
+  #changes(): Pick<LabFrame, 'view' | 'members'> {
+    const previous = this.#sent;
+    const next = this.#lab.view(this.#shownMs);
     const isSameTraffic = previous !== null && haveSameItems(previous.messages, next.messages);
-    this.sent = isSameTraffic ? { ...next, messages: previous.messages } : next;
-    const { members, ...view } = this.sent;
+    this.#sent = isSameTraffic ? { ...next, messages: previous.messages } : next;
+    const { members, ...view } = this.#sent;
     return {
       view: changed(view, previous),
       members: members.map((member, number) => changed(member, previous?.members[number])),

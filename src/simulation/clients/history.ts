@@ -22,15 +22,15 @@ const maxOperations = 100;
  */
 export class History {
   /** Counts invocations and returns in all epochs. */
-  private readonly clock: { now: number };
+  readonly #clock: { now: number };
   /** For each numbered register, the number of times that clients have moved to a new name. */
-  private readonly generations: number[];
-  private readonly registers = new Map<string, OpenOperation[]>();
-  private readonly initialValues = new Map<string, string | null>();
+  readonly #generations: number[];
+  readonly #registers = new Map<string, OpenOperation[]>();
+  readonly #initialValues = new Map<string, string | null>();
 
   private constructor(clock: { now: number }, generations: number[]) {
-    this.clock = clock;
-    this.generations = generations;
+    this.#clock = clock;
+    this.#generations = generations;
   }
 
   static first(): History {
@@ -39,9 +39,9 @@ export class History {
 
   /** Returns the history of a new epoch. `valueOf` returns the value of a register in the log of the recovered member. */
   forked(valueOf: (register: string) => string | null): History {
-    const history = new History(this.clock, [...this.generations]);
-    for (const name of [...this.initialValues.keys(), ...this.registers.keys()])
-      history.initialValues.set(name, valueOf(name));
+    const history = new History(this.#clock, [...this.#generations]);
+    for (const name of [...this.#initialValues.keys(), ...this.#registers.keys()])
+      history.#initialValues.set(name, valueOf(name));
     return history;
   }
 
@@ -51,34 +51,34 @@ export class History {
    * after a limited number of operations.
    */
   register(number: number): string {
-    const generation = this.generations[number] ?? 0;
-    const operations = this.registers.get(`r${number}.${generation}`) ?? [];
+    const generation = this.#generations[number] ?? 0;
+    const operations = this.#registers.get(`r${number}.${generation}`) ?? [];
     let open = 0;
     for (const { returnedAt } of operations) if (returnedAt === Infinity) open += 1;
     if (open < maxOpenOperations && operations.length < maxOperations) return `r${number}.${generation}`;
-    this.generations[number] = generation + 1;
+    this.#generations[number] = generation + 1;
     return `r${number}.${generation + 1}`;
   }
 
   invoke(register: string, action: RegisterAction): OpenOperation {
-    return this.add(register, { invokedAt: ++this.clock.now, returnedAt: Infinity, action });
+    return this.#add(register, { invokedAt: ++this.#clock.now, returnedAt: Infinity, action });
   }
 
   /** Adds an operation that a client began in another epoch and that may be applied in this one too. */
   adopt(register: string, { invokedAt, action }: Pick<OpenOperation, 'invokedAt' | 'action'>): OpenOperation {
-    return this.add(register, { invokedAt, returnedAt: Infinity, action });
+    return this.#add(register, { invokedAt, returnedAt: Infinity, action });
   }
 
   return(operation: OpenOperation, action: RegisterAction): void {
-    operation.returnedAt = ++this.clock.now;
+    operation.returnedAt = ++this.#clock.now;
     operation.action = action;
   }
 
   /** @throws Violation if the results that clients got are not linearizable. */
   check(coverage: Coverage): void {
-    for (const [register, operations] of this.registers) {
+    for (const [register, operations] of this.#registers) {
       coverage.count('register histories checked');
-      const initial = this.initialValues.get(register) ?? null;
+      const initial = this.#initialValues.get(register) ?? null;
       if (!isLinearizable(operations, initial))
         violated(
           'linearizability',
@@ -87,9 +87,9 @@ export class History {
     }
   }
 
-  private add(register: string, operation: OpenOperation): OpenOperation {
-    const operations = this.registers.get(register);
-    if (operations === undefined) this.registers.set(register, [operation]);
+  #add(register: string, operation: OpenOperation): OpenOperation {
+    const operations = this.#registers.get(register);
+    if (operations === undefined) this.#registers.set(register, [operation]);
     else operations.push(operation);
     return operation;
   }

@@ -136,18 +136,18 @@ function valueAfter(action: RegisterAction, value: string | null): string | null
 
 /** A set of operation numbers with a short text key. */
 class OperationSet {
-  private readonly bits: Uint32Array;
+  readonly #bits: Uint32Array;
 
   constructor(size: number) {
-    this.bits = new Uint32Array(Math.ceil(size / 32));
+    this.#bits = new Uint32Array(Math.ceil(size / 32));
   }
 
   /** Adds the number, or removes it if present. */
   toggle(number: number): void {
-    this.bits[number >>> 5] = (this.bits[number >>> 5] ?? 0) ^ (1 << (number & 31));
+    this.#bits[number >>> 5] = (this.#bits[number >>> 5] ?? 0) ^ (1 << (number & 31));
   }
 
   key(): string {
-    return this.bits.join(',');
+    return this.#bits.join(',');
   }
 }

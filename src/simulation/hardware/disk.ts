@@ -40,23 +40,23 @@ export class VirtualDisk {
   readonly snapshots = new Map<number, VirtualSnapshot>();
   /** The snapshot that is being received. */
   partial: PartialSnapshot | null = null;
-  private firstIndex = 1;
-  private entries: LogEntry[];
+  #firstIndex = 1;
+  #entries: LogEntry[];
   /** A hard state that only advances the commit index and has not been synced, so a crash may lose it. */
-  private unsynced: HardState | null = null;
+  #unsynced: HardState | null = null;
 
   constructor(hardState: HardState, entries: readonly LogEntry[]) {
     this.hardState = hardState;
-    this.entries = [...entries];
+    this.#entries = [...entries];
   }
 
   get lastIndex(): number {
-    return Math.max(this.firstIndex + this.entries.length - 1, this.snapshot?.metadata.index ?? 0);
+    return Math.max(this.#firstIndex + this.#entries.length - 1, this.snapshot?.metadata.index ?? 0);
   }
 
   copy(): VirtualDisk {
-    const copy = new VirtualDisk(this.hardState, this.entries);
-    copy.firstIndex = this.firstIndex;
+    const copy = new VirtualDisk(this.hardState, this.#entries);
+    copy.#firstIndex = this.#firstIndex;
     copy.snapshot = this.snapshot;
     for (const [index, snapshot] of this.snapshots) copy.snapshots.set(index, snapshot);
     return copy;
@@ -65,27 +65,27 @@ export class VirtualDisk {
   /** True if a restart from this disk would find the entry with this index and term, in the log or in the snapshot. */
   holds(index: number, term: number): boolean {
     if (index <= (this.snapshot?.metadata.index ?? 0)) return true;
-    return this.entries[index - this.firstIndex]?.term === term;
+    return this.#entries[index - this.#firstIndex]?.term === term;
   }
 
   write(write: PersistEffect): void {
-    const { entries } = this;
+    const entries = this.#entries;
     if (write.resetTo !== null) {
       entries.length = 0;
-      this.firstIndex = write.resetTo.index + 1;
+      this.#firstIndex = write.resetTo.index + 1;
     }
-    if (write.truncateFrom !== null) entries.length = Math.max(0, write.truncateFrom - this.firstIndex);
+    if (write.truncateFrom !== null) entries.length = Math.max(0, write.truncateFrom - this.#firstIndex);
     for (const entry of write.entries) {
-      if (entry.index !== this.firstIndex + entries.length)
+      if (entry.index !== this.#firstIndex + entries.length)
         throw new Error(`The core writes entry ${entry.index} out of order.`);
       entries.push(entry);
     }
     if (write.hardState === null) return;
     if (write.mustSync) {
       this.hardState = write.hardState;
-      this.unsynced = null;
+      this.#unsynced = null;
     } else {
-      this.unsynced = write.hardState;
+      this.#unsynced = write.hardState;
     }
   }
 
@@ -117,21 +117,21 @@ export class VirtualDisk {
 
   /** Deletes the log entries up to and including `through`. */
   compact(through: number): void {
-    const count = Math.min(through - this.firstIndex + 1, this.entries.length);
+    const count = Math.min(through - this.#firstIndex + 1, this.#entries.length);
     if (count <= 0) return;
-    this.entries.splice(0, count);
-    this.firstIndex += count;
+    this.#entries.splice(0, count);
+    this.#firstIndex += count;
   }
 
   /** @param keepsUnsynced whether writes without a sync survive. */
   crash(keepsUnsynced: boolean): void {
-    if (keepsUnsynced && this.unsynced !== null) this.hardState = this.unsynced;
-    this.unsynced = null;
+    if (keepsUnsynced && this.#unsynced !== null) this.hardState = this.#unsynced;
+    this.#unsynced = null;
     const { partial } = this;
     if (partial !== null) partial.chunks.length = Math.min(partial.synced, partial.chunks.length);
   }
 
   restored(): Restored {
-    return { hardState: this.hardState, snapshot: this.snapshot?.metadata ?? null, entries: [...this.entries] };
+    return { hardState: this.hardState, snapshot: this.snapshot?.metadata ?? null, entries: [...this.#entries] };
   }
 }

@@ -42,7 +42,7 @@ export class Invariants {
   readonly observed = new Map<MemberId, ObservedMember>();
   readonly coverage: Coverage;
   /** One for each epoch, the newest last. */
-  private readonly ledgers: [Ledger, ...Ledger[]] = [new Ledger(0)];
+  readonly #ledgers: [Ledger, ...Ledger[]] = [new Ledger(0)];
 
   constructor(coverage: Coverage) {
     this.coverage = coverage;
@@ -50,7 +50,7 @@ export class Invariants {
 
   /** The ledger of the newest epoch. */
   get newest(): Ledger {
-    return this.ledgers[this.ledgers.length - 1] ?? this.ledgers[0];
+    return this.#ledgers[this.#ledgers.length - 1] ?? this.#ledgers[0];
   }
 
   get newestEpoch(): number {
@@ -67,12 +67,12 @@ export class Invariants {
    * force on any member, now or after a rollback.
    */
   configurationsInForce(): Configuration[] {
-    return this.configurationsIn(this.newest, []);
+    return this.#configurationsIn(this.newest, []);
   }
 
   /** Returns the configurations in force in all epochs, without those that only the given members use. */
   configurationsOfOthers(except: readonly MemberId[]): Configuration[] {
-    return this.ledgers.flatMap((ledger) => this.configurationsIn(ledger, except));
+    return this.#ledgers.flatMap((ledger) => this.#configurationsIn(ledger, except));
   }
 
   // — Member lifecycle —
@@ -80,7 +80,7 @@ export class Invariants {
   /** Called when a member is created or has lost its disk. */
   created(id: MemberId, disk: VirtualDisk): void {
     const restored = disk.restored();
-    const [ledger] = this.ledgers;
+    const [ledger] = this.#ledgers;
     this.observed.set(id, {
       id,
       disk,
@@ -122,7 +122,7 @@ export class Invariants {
     if (epoch > member.ledger.epoch)
       violated('epochs-are-separate', `${id} starts in epoch ${epoch}, but was in epoch ${member.ledger.epoch}`);
     // A newcomer with no log may forget its epoch in a crash.
-    member.ledger = this.ledgers.find((ledger) => ledger.epoch === epoch) ?? this.ledgers[0];
+    member.ledger = this.#ledgers.find((ledger) => ledger.epoch === epoch) ?? this.#ledgers[0];
     if (term < member.term && member.votes.has(member.term))
       violated('term-never-decreases', `${id} starts in term ${term}, but voted in term ${member.term}`);
     const snapshotIndex = restored.snapshot?.index ?? 0;
@@ -171,14 +171,14 @@ export class Invariants {
     this.coverage.count('recoveries from a lost majority');
     this.coverage.count('committed entries lost with a majority', Math.max(0, newest.commitIndex - kept));
     this.coverage.count('uncommitted entries kept by a recovery', log.lastIndex - kept);
-    this.ledgers.push(ledger);
+    this.#ledgers.push(ledger);
     member.ledger = ledger;
   }
 
   /** Called when a member with no log joins a newer epoch. */
   epochChanged(id: MemberId, epoch: number): void {
     const member = this.of(id);
-    const ledger = this.ledgers.find((known) => known.epoch === epoch);
+    const ledger = this.#ledgers.find((known) => known.epoch === epoch);
     if (ledger === undefined || epoch <= member.ledger.epoch)
       return violated('epochs-are-separate', `${id} changes from epoch ${member.ledger.epoch} to ${epoch}`);
     if (member.log.lastIndex > 0 || member.disk.lastIndex > 0)
@@ -270,7 +270,7 @@ export class Invariants {
     member.appliedIndex = appliedIndex;
   }
 
-  private configurationsIn(ledger: Ledger, except: readonly MemberId[]): Configuration[] {
+  #configurationsIn(ledger: Ledger, except: readonly MemberId[]): Configuration[] {
     const found = new Map<number, Configuration>();
     const latest = ledger.configuration;
     if (latest !== null) found.set(latest.index, latest.configuration);

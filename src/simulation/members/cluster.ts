@@ -22,12 +22,12 @@ export type MemberTarget = number | 'leader';
  */
 export class SimulatedCluster extends Environment {
   readonly connections: Connections;
-  private readonly members = new Map<MemberId, SimulatedMember>();
-  private lastValue = 0;
+  readonly #members = new Map<MemberId, SimulatedMember>();
+  #lastValue = 0;
 
   constructor(...options: ConstructorParameters<typeof Environment>) {
     super(...options);
-    this.connections = new Connections(this, this.members);
+    this.connections = new Connections(this, this.#members);
   }
 
   /** Starts the founders, first giving `prepare` a chance to write to each one's disk. */
@@ -38,18 +38,18 @@ export class SimulatedCluster extends Environment {
     const founders = ids.map((_, number) => {
       const copy = disk.copy();
       prepare?.(copy, number);
-      return this.add(copy);
+      return this.#add(copy);
     });
     for (const founder of founders) founder.start();
   }
 
   /** All members that ever existed. */
   get all(): SimulatedMember[] {
-    return [...this.members.values()];
+    return [...this.#members.values()];
   }
 
   member(id: MemberId): SimulatedMember {
-    const member = this.members.get(id);
+    const member = this.#members.get(id);
     if (member === undefined) throw new Error(`There is no member ${id}.`);
     return member;
   }
@@ -70,7 +70,7 @@ export class SimulatedCluster extends Environment {
     let leader: SimulatedMember | null = null;
     let highestTerm = -1;
     const { newestEpoch } = this.invariants;
-    for (const member of this.members.values()) {
+    for (const member of this.#members.values()) {
       const { status } = member;
       if (status?.role !== 'leader' || status.epoch !== newestEpoch || status.term <= highestTerm) continue;
       leader = member;
@@ -80,20 +80,20 @@ export class SimulatedCluster extends Environment {
   }
 
   get isFull(): boolean {
-    return this.members.size >= Math.max(maxMembers, this.settings.members + minNewcomers);
+    return this.#members.size >= Math.max(maxMembers, this.settings.members + minNewcomers);
   }
 
   /** Starts a laptop that was never part of the cluster. */
   addNewcomer(): SimulatedMember {
-    const newcomer = this.add();
+    const newcomer = this.#add();
     newcomer.start();
     return newcomer;
   }
 
   /** Returns a register value that nobody has used yet. */
   newValue(): string {
-    this.lastValue += 1;
-    return `v${this.lastValue}`;
+    this.#lastValue += 1;
+    return `v${this.#lastValue}`;
   }
 
   /**
@@ -124,9 +124,9 @@ export class SimulatedCluster extends Environment {
     }
   }
 
-  private add(disk?: VirtualDisk): SimulatedMember {
-    const member = new SimulatedMember(this, this.connections, this.members.size, disk);
-    this.members.set(member.id, member);
+  #add(disk?: VirtualDisk): SimulatedMember {
+    const member = new SimulatedMember(this, this.connections, this.#members.size, disk);
+    this.#members.set(member.id, member);
     return member;
   }
 }

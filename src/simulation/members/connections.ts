@@ -7,19 +7,19 @@ import type { SentMessage } from './observer.ts';
 
 /** Carries messages and snapshots between the members, and tells them about opened and closed connections. */
 export class Connections implements MemberLinks {
-  private readonly environment: Environment;
-  private readonly members: ReadonlyMap<MemberId, SimulatedMember>;
+  readonly #environment: Environment;
+  readonly #members: ReadonlyMap<MemberId, SimulatedMember>;
 
   constructor(environment: Environment, members: ReadonlyMap<MemberId, SimulatedMember>) {
-    this.environment = environment;
-    this.members = members;
+    this.#environment = environment;
+    this.#members = members;
   }
 
   send(sender: SimulatedMember, { to, message }: SendEffect): void {
-    const { environment } = this;
+    const environment = this.#environment;
     const { network, coverage, observer } = environment;
     environment.invariants.sent(sender.id, to, message);
-    const receiver = this.members.get(to);
+    const receiver = this.#members.get(to);
     if (receiver === undefined) return;
     if (receiver.run === null) return observer?.lost(sentMessage(sender, receiver, message));
     const delivery = network.send(sender.number, receiver.number, environment.nowMs);
@@ -50,23 +50,23 @@ export class Connections implements MemberLinks {
   }
 
   sendSnapshot(sender: SimulatedMember, run: MemberRun, effect: SendSnapshotEffect): void {
-    const receiver = this.members.get(effect.to);
-    if (receiver !== undefined) sendSnapshot(this.environment, sender, run, receiver, effect);
+    const receiver = this.#members.get(effect.to);
+    if (receiver !== undefined) sendSnapshot(this.#environment, sender, run, receiver, effect);
   }
 
   openAll(member: SimulatedMember): void {
-    for (const other of this.members.values()) {
-      const isReachable = other.run !== null && this.environment.network.isConnected(member.number, other.number);
+    for (const other of this.#members.values()) {
+      const isReachable = other.run !== null && this.#environment.network.isConnected(member.number, other.number);
       if (other !== member && isReachable) this.open(member, other);
     }
   }
 
   closeAll(member: SimulatedMember): void {
-    for (const other of this.members.values()) if (other !== member) this.close(member, other);
+    for (const other of this.#members.values()) if (other !== member) this.close(member, other);
   }
 
   open(a: SimulatedMember, b: SimulatedMember): void {
-    const { environment } = this;
+    const environment = this.#environment;
     for (const [member, peer] of bothWays(a, b)) {
       member.at(environment.nowMs + environment.network.drawDelayMs() + 1, () => {
         if (peer.run !== null && environment.network.isConnected(member.number, peer.number))
@@ -77,7 +77,7 @@ export class Connections implements MemberLinks {
 
   /** Closes the connection. Messages in flight are lost, and both members are notified. */
   close(a: SimulatedMember, b: SimulatedMember): void {
-    const { environment } = this;
+    const environment = this.#environment;
     environment.network.close(a.number, b.number);
     environment.coverage.count('connections closed');
     for (const [member, peer] of bothWays(a, b)) {

@@ -38,9 +38,9 @@ export class Environment {
   readonly network: VirtualNetwork;
   /** Incremented when all faults end. */
   protected faultPeriod = 0;
-  private readonly histories = new Map([[0, History.first()]]);
-  private readonly queue = new EventQueue();
-  private readonly recorder: Trace | undefined;
+  readonly #histories = new Map([[0, History.first()]]);
+  readonly #queue = new EventQueue();
+  readonly #recorder: Trace | undefined;
 
   constructor({ core, settings, random, trace, isUnchecked = false }: EnvironmentOptions) {
     this.invariants = new (isUnchecked ? UncheckedInvariants : Invariants)(this.coverage);
@@ -49,14 +49,14 @@ export class Environment {
     this.random = random;
     this.coreRandom = random.fork();
     this.network = new VirtualNetwork(random.fork(), settings);
-    this.recorder = trace;
+    this.#recorder = trace;
   }
 
   // — Time —
 
   /** Runs the next event, if its time is `untilMs` or earlier. */
   next(untilMs: number): boolean {
-    const event = this.queue.takeUpTo(untilMs);
+    const event = this.#queue.takeUpTo(untilMs);
     if (event === null) return false;
     this.nowMs = event.atMs;
     event.run();
@@ -64,7 +64,7 @@ export class Environment {
   }
 
   runFor(durationMs: number): void {
-    this.runTo(this.nowMs + durationMs);
+    this.#runTo(this.nowMs + durationMs);
   }
 
   /** Runs until the condition is true. Returns false after `withinMs`. */
@@ -72,18 +72,18 @@ export class Environment {
     const endMs = this.nowMs + withinMs;
     while (!condition()) {
       if (this.nowMs >= endMs) return false;
-      this.runTo(Math.min(this.nowMs + checkEveryMs, endMs));
+      this.#runTo(Math.min(this.nowMs + checkEveryMs, endMs));
     }
     return true;
   }
 
-  private runTo(endMs: number): void {
+  #runTo(endMs: number): void {
     while (this.next(endMs));
     this.nowMs = endMs;
   }
 
   at(atMs: number, run: () => void): void {
-    this.queue.add(atMs, run);
+    this.#queue.add(atMs, run);
   }
 
   /** Schedules one step of a fault. It is skipped if the fault phase has ended by then. */
@@ -106,11 +106,11 @@ export class Environment {
 
   /** True if `trace` records anything. Check this before you format a long line. */
   get isTraced(): boolean {
-    return this.recorder !== undefined;
+    return this.#recorder !== undefined;
   }
 
   trace(text: string): void {
-    this.recorder?.add(this.nowMs, text);
+    this.#recorder?.add(this.nowMs, text);
   }
 
   countEvent(): void {
@@ -120,17 +120,17 @@ export class Environment {
 
   /** The operations of the clients in one epoch. */
   history(epoch: number): History {
-    const history = this.histories.get(epoch);
+    const history = this.#histories.get(epoch);
     if (history === undefined) throw new Error(`Epoch ${epoch} has no history.`);
     return history;
   }
 
   addHistory(epoch: number, history: History): void {
-    this.histories.set(epoch, history);
+    this.#histories.set(epoch, history);
   }
 
   /** @throws Violation if the results that clients got are not linearizable. */
   checkHistories(): void {
-    for (const history of this.histories.values()) history.check(this.coverage);
+    for (const history of this.#histories.values()) history.check(this.coverage);
   }
 }

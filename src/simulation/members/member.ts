@@ -67,9 +67,9 @@ export class SimulatedMember implements DurableState, WritingMember {
   /** The position in the log where the member joined again after it lost its disk. */
   joinedAt: JoinPosition | null = null;
   /** Events deferred until the laptop wakes. */
-  private readonly deferred: (() => void)[] = [];
-  private readonly environment: Environment;
-  private readonly links: MemberLinks;
+  readonly #deferred: (() => void)[] = [];
+  readonly #environment: Environment;
+  readonly #links: MemberLinks;
 
   constructor(
     environment: Environment,
@@ -80,8 +80,8 @@ export class SimulatedMember implements DurableState, WritingMember {
     const { random, settings } = environment;
     const { drift } = settings;
     const rate = drift === 0 ? 1 : random.between(1 / (1 + drift), 1 + drift);
-    this.environment = environment;
-    this.links = links;
+    this.#environment = environment;
+    this.#links = links;
     this.id = memberName(number);
     this.number = number;
     this.clock = new VirtualClock(random.between(0, 1e6), rate);
@@ -100,14 +100,16 @@ export class SimulatedMember implements DurableState, WritingMember {
 
   /** See `Extensions.resending`. */
   get resends(): boolean {
-    return this.environment.settings.extensions?.resending !== false;
+    return this.#environment.settings.extensions?.resending !== false;
   }
 
   // — Process lifecycle —
 
   start(): void {
     if (this.run !== null || this.isGone) return;
-    const { environment, id, disk } = this;
+    const environment = this.#environment;
+    const id = this.id;
+    const disk = this.disk;
     const { coverage } = environment;
     const { hardState, snapshot } = disk.restored();
     environment.trace(`${id} starts in term ${hardState.term} with a log up to ${disk.lastIndex}`);
@@ -124,7 +126,7 @@ export class SimulatedMember implements DurableState, WritingMember {
     if (this.isDiskFull) this.setDiskFull(true);
     const waiting = [...this.outbox];
     if (waiting.length > 0 && this.run === run) this.step({ type: 'propose', commands: waiting });
-    this.links.openAll(this);
+    this.#links.openAll(this);
   }
 
   /**
@@ -133,7 +135,9 @@ export class SimulatedMember implements DurableState, WritingMember {
    * @param isNoticed false for a power failure, where no connections close and the others just stop getting responses
    */
   crash(survivingWrites: number, isNoticed = true): void {
-    const { run, disk, environment } = this;
+    const run = this.run;
+    const disk = this.disk;
+    const environment = this.#environment;
     if (run === null) return;
     const { coverage } = environment;
     const { waiting } = run.writes;
@@ -147,19 +151,19 @@ export class SimulatedMember implements DurableState, WritingMember {
     run.writes.stop();
     this.run = null;
     this.plannedCrash = null;
-    this.deferred.length = 0;
+    this.#deferred.length = 0;
     if (this.isPaused) {
       this.isPaused = false;
       this.clock.resume(environment.nowMs);
     }
     environment.invariants.stopped(this.id);
-    if (isNoticed) this.links.closeAll(this);
+    if (isNoticed) this.#links.closeAll(this);
     environment.observer?.changed(this.number);
   }
 
   /** Kills the process, keeping a random number of its unsynced writes. */
   crashAnywhere(): void {
-    this.crash(this.environment.random.below((this.run?.writes.waiting.length ?? 0) + 1));
+    this.crash(this.#environment.random.below((this.run?.writes.waiting.length ?? 0) + 1));
   }
 
   /** Stops the process after completing its writes. */
@@ -169,7 +173,7 @@ export class SimulatedMember implements DurableState, WritingMember {
 
   /** Stops the member, and empties its disk. Only a removed member may continue with an empty disk under its old name. */
   wipe(): void {
-    const { environment } = this;
+    const environment = this.#environment;
     this.crash(0);
     environment.trace(`${this.id} loses its disk`);
     this.disk = new VirtualDisk(emptyHardState, []);
@@ -184,22 +188,22 @@ export class SimulatedMember implements DurableState, WritingMember {
   /** Puts the laptop to sleep. Events are deferred until it wakes. */
   pause(clockContinues: boolean): void {
     if (this.run === null || this.isPaused) return;
-    this.environment.trace(`${this.id} sleeps`);
-    this.environment.coverage.count('pauses');
+    this.#environment.trace(`${this.id} sleeps`);
+    this.#environment.coverage.count('pauses');
     this.isPaused = true;
-    if (!clockContinues) this.clock.stop(this.environment.nowMs);
-    this.environment.observer?.changed(this.number);
+    if (!clockContinues) this.clock.stop(this.#environment.nowMs);
+    this.#environment.observer?.changed(this.number);
   }
 
   wake(): void {
     if (!this.isPaused) return;
-    this.environment.trace(`${this.id} wakes`);
+    this.#environment.trace(`${this.id} wakes`);
     this.isPaused = false;
-    this.clock.resume(this.environment.nowMs);
+    this.clock.resume(this.#environment.nowMs);
     const { run } = this;
-    for (const event of this.deferred.splice(0)) if (this.run === run) event();
-    if (this.run !== null) this.armTimer(this.run);
-    this.environment.observer?.changed(this.number);
+    for (const event of this.#deferred.splice(0)) if (this.run === run) event();
+    if (this.run !== null) this.#armTimer(this.run);
+    this.#environment.observer?.changed(this.number);
   }
 
   setDiskFull(isFull: boolean): void {
@@ -217,7 +221,7 @@ export class SimulatedMember implements DurableState, WritingMember {
   rearmTimer(): void {
     if (this.run === null) return;
     this.run.timerAtMs = null;
-    this.armTimer(this.run);
+    this.#armTimer(this.run);
   }
 
   // — Client requests —
@@ -234,12 +238,12 @@ export class SimulatedMember implements DurableState, WritingMember {
     run.nextNumber += 1;
     const command = { sequence, payload };
     this.outbox.push(command);
-    this.at(this.environment.nowMs, () => this.step({ type: 'propose', commands: [command] }));
+    this.at(this.#environment.nowMs, () => this.step({ type: 'propose', commands: [command] }));
     return sequence;
   }
 
   request(input: (request: RequestId) => Input): RequestId {
-    const request = asRequestId(this.environment.nextRequest++);
+    const request = asRequestId(this.#environment.nextRequest++);
     this.step(input(request));
     return request;
   }
@@ -253,10 +257,12 @@ export class SimulatedMember implements DurableState, WritingMember {
 
   /** Gives the core an input, checks the result, and performs the effects. */
   step(input: Input): void {
-    const { run, environment, id } = this;
+    const run = this.run;
+    const environment = this.#environment;
+    const id = this.id;
     if (run === null) return;
     if (input.type === 'message') {
-      if (isFromOtherEpoch(run, input.message)) return this.checkIgnored(run, input);
+      if (isFromOtherEpoch(run, input.message)) return this.#checkIgnored(run, input);
       run.lastReceived = input;
     }
     environment.countEvent();
@@ -279,14 +285,14 @@ export class SimulatedMember implements DurableState, WritingMember {
     const localMs = this.clock.localMs(environment.nowMs);
     environment.invariants.stepped(input, status, result, persist, localMs, environment.settings);
     environment.observer?.stepped(this.number, input, result.effects);
-    for (const effect of result.effects) this.perform(run, effect);
+    for (const effect of result.effects) this.#perform(run, effect);
     run.wakeAtMs = result.wakeAt;
     // A core with many entries to apply continues in the next step, which is due at once.
     const isDueNow = status.appliedIndex < status.commitIndex;
     if (input.type === 'tick' && result.wakeAt !== null && result.wakeAt <= localMs && !isDueNow)
       violated('no-timer-in-the-past', `${id} requests a tick in the past`);
-    this.armTimer(run);
-    this.takeSnapshotIfDue(run, status);
+    this.#armTimer(run);
+    this.#takeSnapshotIfDue(run, status);
     if (persist !== null && this.plannedCrash?.point === 'before-sync') {
       environment.coverage.count('crashes before a sync');
       this.crashAsPlanned(0);
@@ -297,7 +303,7 @@ export class SimulatedMember implements DurableState, WritingMember {
   /** Steps the core without performing the effects. */
   stepCore(run: MemberRun, input: Input): StepResult {
     try {
-      return run.raft.step(input, this.clock.localMs(this.environment.nowMs));
+      return run.raft.step(input, this.clock.localMs(this.#environment.nowMs));
     } catch (error) {
       if (error instanceof Violation) throw error;
       return violated('no-exception', error instanceof Error ? error.message : String(error));
@@ -318,29 +324,29 @@ export class SimulatedMember implements DurableState, WritingMember {
   /** Schedules an event, deferring it while the laptop is asleep. It is dropped if the process exits first. */
   at(atMs: number, event: () => void): void {
     const { run } = this;
-    if (run !== null) this.environment.at(atMs, () => this.whenAwake(run, event));
+    if (run !== null) this.#environment.at(atMs, () => this.whenAwake(run, event));
   }
 
   whenAwake(run: MemberRun, event: () => void): void {
     if (this.run !== run) return;
-    if (this.isPaused) this.deferred.push(event);
+    if (this.isPaused) this.#deferred.push(event);
     else event();
   }
 
-  private perform(run: MemberRun, effect: Effect): void {
-    const { environment } = this;
+  #perform(run: MemberRun, effect: Effect): void {
+    const environment = this.#environment;
     const { coverage } = environment;
     switch (effect.type) {
       case 'persist':
         return run.writes.add(effect);
       case 'send':
         if (effect.after !== null && effect.after > run.durableId) run.held.push(effect);
-        else this.links.send(this, effect);
+        else this.#links.send(this, effect);
         return;
       case 'apply':
         for (const committed of effect.entries) {
           applyEntry(environment, this, run, committed);
-          if (committed.entry.kind === 'configuration') this.stopIfRemoved(run, committed.entry);
+          if (committed.entry.kind === 'configuration') this.#stopIfRemoved(run, committed.entry);
         }
         return;
       case 'install-snapshot':
@@ -360,7 +366,7 @@ export class SimulatedMember implements DurableState, WritingMember {
         return this.at(environment.nowMs + environment.drawDiskMs(), () => disk.compact(through));
       }
       case 'send-snapshot':
-        return this.links.sendSnapshot(this, run, effect);
+        return this.#links.sendSnapshot(this, run, effect);
       case 'receive-snapshot': {
         const { from, term, session, snapshot } = effect;
         run.awaited = { from, term, session, snapshot, epoch: run.epoch };
@@ -373,8 +379,9 @@ export class SimulatedMember implements DurableState, WritingMember {
   }
 
   /** The core must completely ignore a message from another epoch, with no effects and no change in status. */
-  private checkIgnored(run: MemberRun, input: MessageInput): void {
-    const { environment, id } = this;
+  #checkIgnored(run: MemberRun, input: MessageInput): void {
+    const environment = this.#environment;
+    const id = this.id;
     const { type, epoch } = input.message;
     this.settle();
     if (this.run !== run) return;
@@ -390,8 +397,8 @@ export class SimulatedMember implements DurableState, WritingMember {
 
   // — Timer —
 
-  private armTimer(run: MemberRun): void {
-    const { environment } = this;
+  #armTimer(run: MemberRun): void {
+    const environment = this.#environment;
     if (run.wakeAtMs === null) return;
     // Rounded up, as in a real driver: a timer that fires too early would only be set again.
     const atMs = Math.max(environment.nowMs, this.clock.trueMs(run.wakeAtMs)) + 0.01;
@@ -402,7 +409,7 @@ export class SimulatedMember implements DurableState, WritingMember {
       run.timerAtMs = null;
       this.whenAwake(run, () => {
         if (run.wakeAtMs !== null && this.clock.localMs(environment.nowMs) >= run.wakeAtMs) this.step({ type: 'tick' });
-        else this.armTimer(run);
+        else this.#armTimer(run);
       });
     });
   }
@@ -417,7 +424,7 @@ export class SimulatedMember implements DurableState, WritingMember {
       // Send held messages before stepping the core, so that responses stay in order.
       const waiting = run.held.findIndex(({ after }) => (after ?? 0) > persistId);
       for (const message of run.held.splice(0, waiting === -1 ? run.held.length : waiting))
-        this.links.send(this, message);
+        this.#links.send(this, message);
       this.step({ type: 'persisted', persistId });
     });
   }
@@ -425,18 +432,20 @@ export class SimulatedMember implements DurableState, WritingMember {
   crashAsPlanned(survivingWrites: number): void {
     const downMs = this.plannedCrash?.downMs ?? 0;
     this.crash(survivingWrites);
-    this.environment.scheduleFault(downMs, () => this.start());
+    this.#environment.scheduleFault(downMs, () => this.start());
   }
 
-  private takeSnapshotIfDue(run: MemberRun, status: RaftStatus): void {
-    const { snapshotEveryEntries, faults } = this.environment.settings;
+  #takeSnapshotIfDue(run: MemberRun, status: RaftStatus): void {
+    const { snapshotEveryEntries, faults } = this.#environment.settings;
     if (!faults.has('snapshot') || run.isTakingSnapshot) return;
     if (status.appliedIndex - status.snapshotIndex >= snapshotEveryEntries) this.takeSnapshot(run);
   }
 
   /** Returns false if no snapshot can be taken now. */
   takeSnapshot(run: MemberRun): boolean {
-    const { environment, id, disk } = this;
+    const environment = this.#environment;
+    const id = this.id;
+    const disk = this.disk;
     const metadata = run.isTakingSnapshot ? null : run.raft.snapshotMetadata();
     if (metadata === null) return false;
     run.isTakingSnapshot = true;
@@ -460,8 +469,9 @@ export class SimulatedMember implements DurableState, WritingMember {
    * Usually, a removed member stops soon. It continues if a later configuration contains it again, because the others may need
    * its vote. A member that was added again also applies its old removal, which has no effect.
    */
-  private stopIfRemoved(run: MemberRun, entry: ConfigurationEntry): void {
-    const { environment, id } = this;
+  #stopIfRemoved(run: MemberRun, entry: ConfigurationEntry): void {
+    const environment = this.#environment;
+    const id = this.id;
     run.configuration = entry.configuration;
     if (entry.configuration.voters.length === 0 || membersOf(entry.configuration).includes(id)) return;
     const isRemoval = entry.changes.some((change) => change.type === 'remove' && change.member === id);

@@ -24,48 +24,50 @@ export interface WritingMember {
 export class WriteQueue {
   readonly waiting: PersistEffect[] = [];
   /** The number of waiting writes that the current sync includes. */
-  private syncing = 0;
-  private isStopped = false;
-  private readonly environment: Environment;
-  private readonly writer: WritingMember;
+  #syncing = 0;
+  #isStopped = false;
+  readonly #environment: Environment;
+  readonly #writer: WritingMember;
 
   constructor(environment: Environment, writer: WritingMember) {
-    this.environment = environment;
-    this.writer = writer;
+    this.#environment = environment;
+    this.#writer = writer;
   }
 
   add(write: PersistEffect): void {
     this.waiting.push(write);
-    this.startSync();
+    this.#startSync();
   }
 
   /** Called when the process crashes. */
   stop(): void {
-    this.isStopped = true;
+    this.#isStopped = true;
   }
 
-  private startSync(): void {
-    const { environment, waiting } = this;
-    if (this.syncing > 0 || waiting.length === 0) return;
-    this.syncing = Math.min(waiting.length, 1 + environment.random.below(environment.settings.maxWritesPerSync));
-    const durationMs = environment.drawDiskMs() * this.writer.diskSlowness;
-    environment.at(environment.nowMs + durationMs, () => this.finishSync());
+  #startSync(): void {
+    const environment = this.#environment;
+    const waiting = this.waiting;
+    if (this.#syncing > 0 || waiting.length === 0) return;
+    this.#syncing = Math.min(waiting.length, 1 + environment.random.below(environment.settings.maxWritesPerSync));
+    const durationMs = environment.drawDiskMs() * this.#writer.diskSlowness;
+    environment.at(environment.nowMs + durationMs, () => this.#finishSync());
   }
 
-  private finishSync(): void {
-    const { writer, environment } = this;
+  #finishSync(): void {
+    const writer = this.#writer;
+    const environment = this.#environment;
     const { nowMs, coverage } = environment;
-    if (this.isStopped) return;
+    if (this.#isStopped) return;
     // Poll frequently, because a stall may end earlier than planned.
     if (writer.diskStalledUntilMs > nowMs)
-      return environment.at(Math.min(writer.diskStalledUntilMs, nowMs + 50), () => this.finishSync());
+      return environment.at(Math.min(writer.diskStalledUntilMs, nowMs + 50), () => this.#finishSync());
     if (writer.plannedCrash?.point === 'torn') {
       coverage.count('torn writes');
-      return writer.crashAsPlanned(environment.random.below(this.syncing));
+      return writer.crashAsPlanned(environment.random.below(this.#syncing));
     }
-    const written = this.waiting.splice(0, this.syncing);
+    const written = this.waiting.splice(0, this.#syncing);
     for (const write of written) writer.disk.write(write);
-    this.syncing = 0;
+    this.#syncing = 0;
     coverage.count('writes synced', written.length);
     const last = written[written.length - 1];
     if (last === undefined) return;
@@ -73,7 +75,7 @@ export class WriteQueue {
       coverage.count('crashes after a sync');
       return writer.crashAsPlanned(0);
     }
-    this.startSync();
+    this.#startSync();
     writer.written(last.persistId);
   }
 }

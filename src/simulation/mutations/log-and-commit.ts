@@ -17,7 +17,7 @@ export const logAndCommit: readonly Mutation[] = [
   {
     name: 'a late disk write counts for entries that were truncated meanwhile',
     file: 'log.ts',
-    snippet: 'for (const write of this.writes) write.lastIndex = asLogIndex(Math.min(write.lastIndex, last));',
+    snippet: 'for (const write of this.#writes) write.lastIndex = asLogIndex(Math.min(write.lastIndex, last));',
     replacement: '',
   },
   {

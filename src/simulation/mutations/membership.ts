@@ -23,7 +23,7 @@ export const membership: readonly Mutation[] = [
   {
     name: 'a truncated configuration stays in force',
     file: 'log.ts',
-    snippet: 'while (this.configurationIndex > last) this.configurations.pop();',
+    snippet: 'while (this.configurationIndex > last) this.#configurations.pop();',
     replacement: '',
   },
   {

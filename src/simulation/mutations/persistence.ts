@@ -4,8 +4,8 @@ export const persistence: readonly Mutation[] = [
   {
     name: 'messages are sent without waiting for the disk sync',
     file: 'effects.ts',
-    snippet: 'this.sends.push({ to, message, onceDurable: true });',
-    replacement: 'this.sends.push({ to, message, onceDurable: false });',
+    snippet: 'this.#sends.push({ to, message, onceDurable: true });',
+    replacement: 'this.#sends.push({ to, message, onceDurable: false });',
   },
   {
     name: 'a vote is sent before it is durable',

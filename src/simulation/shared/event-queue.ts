@@ -6,12 +6,12 @@ interface QueuedEvent {
 
 /** A binary heap of future events, ordered by time. Simultaneous events keep their insertion order. */
 export class EventQueue {
-  private readonly heap: QueuedEvent[] = [];
-  private added = 0;
+  readonly #heap: QueuedEvent[] = [];
+  #added = 0;
 
   add(atMs: number, run: () => void): void {
-    const event = { atMs, order: this.added++, run };
-    const { heap } = this;
+    const event = { atMs, order: this.#added++, run };
+    const heap = this.#heap;
     let at = heap.push(event) - 1;
     while (at > 0) {
       const parentAt = (at - 1) >> 1;
@@ -25,7 +25,7 @@ export class EventQueue {
 
   /** Removes and returns the next event, if its time is `untilMs` or earlier. */
   takeUpTo(untilMs: number): QueuedEvent | null {
-    const { heap } = this;
+    const heap = this.#heap;
     const first = heap[0];
     if (first === undefined || first.atMs > untilMs) return null;
     const last = heap.pop();

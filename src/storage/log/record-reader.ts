@@ -123,13 +123,13 @@ const noIndex = asLogIndex(0);
  */
 class StoredCommand implements CommandEntry {
   readonly index: LogIndex;
-  private readonly image: SegmentImage;
-  private readonly at: number;
+  readonly #image: SegmentImage;
+  readonly #at: number;
 
   constructor(image: SegmentImage, at: number, index: LogIndex) {
     this.index = index;
-    this.image = image;
-    this.at = at;
+    this.#image = image;
+    this.#at = at;
   }
 
   get kind(): 'command' {
@@ -137,24 +137,24 @@ class StoredCommand implements CommandEntry {
   }
 
   get term(): Term {
-    return asTerm(this.image.view.getFloat64(this.at + 8, true));
+    return asTerm(this.#image.view.getFloat64(this.#at + 8, true));
   }
 
   get member(): MemberId {
-    return memberAt(this.image, this.at + 2);
+    return memberAt(this.#image, this.#at + 2);
   }
 
   get sequence(): Sequence {
-    return asSequence(this.image.view.getFloat64(this.at + 16, true));
+    return asSequence(this.#image.view.getFloat64(this.#at + 16, true));
   }
 
   get payload(): Uint8Array {
-    const { buffer, byteOffset } = this.image.bytes;
-    return new Uint8Array(buffer, byteOffset + this.at + commandHeaderBytes, this.payloadBytes);
+    const { buffer, byteOffset } = this.#image.bytes;
+    return new Uint8Array(buffer, byteOffset + this.#at + commandHeaderBytes, this.payloadBytes);
   }
 
   get payloadBytes(): number {
-    return this.image.view.getUint32(this.at + 4, true);
+    return this.#image.view.getUint32(this.#at + 4, true);
   }
 }
 

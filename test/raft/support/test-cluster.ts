@@ -17,7 +17,7 @@ export class TestCluster {
   /** Messages for which this function returns true are lost. */
   isLost: (envelope: Envelope) => boolean = () => false;
   deliveredCount = 0;
-  private readonly cutLinks = new Set<string>();
+  readonly #cutLinks = new Set<string>();
 
   /** @param differing the options that only one member has, such as its log */
   constructor(
@@ -63,7 +63,7 @@ export class TestCluster {
   deliver(envelopes: readonly Envelope[]): void {
     for (const envelope of envelopes) {
       const { from, to, message } = envelope;
-      if (this.isLost(envelope) || this.cutLinks.has(link(from, to))) continue;
+      if (this.isLost(envelope) || this.#cutLinks.has(link(from, to))) continue;
       this.deliveredCount += 1;
       this.members.get(to)?.step({ type: 'message', from, message });
     }
@@ -122,7 +122,7 @@ export class TestCluster {
 
   /** Permanently closes the connection between two members. Both notice. */
   disconnect(a: MemberId, b: MemberId): void {
-    this.cutLinks.add(link(a, b)).add(link(b, a));
+    this.#cutLinks.add(link(a, b)).add(link(b, a));
     this.members.get(a)?.step({ type: 'peer-disconnected', peer: b });
     this.members.get(b)?.step({ type: 'peer-disconnected', peer: a });
   }

@@ -81,16 +81,16 @@ export class TaskProgress {
   holdsTime = false;
   /** The time of the first event of the task. */
   firstEventMs = Infinity;
-  private doneAtMs: number[] = [];
-  private strayedAtMs = Infinity;
-  private begun: { readonly view: LabView; readonly earlierActions: number; readonly earlierEvents: number };
+  #doneAtMs: number[] = [];
+  #strayedAtMs = Infinity;
+  #begun: { readonly view: LabView; readonly earlierActions: number; readonly earlierEvents: number };
 
   /** `lab` must be at a whole millisecond. */
   constructor(lesson: Lesson, position: number, lab: Lab) {
     this.lesson = lesson;
     this.position = position;
     this.task = lesson.tasks[position] ?? lesson.tasks[0];
-    this.begun = {
+    this.#begun = {
       view: lab.view(),
       earlierActions: lab.moment().actions.length,
       earlierEvents: lab.events(lab.nowMs - 1).length,
@@ -98,12 +98,12 @@ export class TaskProgress {
   }
 
   get start(): TaskStart {
-    return { atMs: this.begun.view.atMs, earlierActions: this.begun.earlierActions };
+    return { atMs: this.#begun.view.atMs, earlierActions: this.#begun.earlierActions };
   }
 
   /** The number of statements that are done. */
   get done(): number {
-    return this.doneAtMs.length;
+    return this.#doneAtMs.length;
   }
 
   get isComplete(): boolean {
@@ -111,12 +111,12 @@ export class TaskProgress {
   }
 
   hasStrayedAt(atMs: number): boolean {
-    return this.strayedAtMs <= atMs;
+    return this.#strayedAtMs <= atMs;
   }
 
   /** Whether the user had performed all the actions of the task's solution by this time, in any order. */
   isFollowedAt(lab: Lab, atMs: number): boolean {
-    const { view, earlierActions } = this.begun;
+    const { view, earlierActions } = this.#begun;
     const actions = lab.moment(atMs).actions.slice(earlierActions);
     const performed = new Set(actions.map(({ action }) => withoutText(action)));
     return (this.task.solution?.(view) ?? []).every((action) => performed.has(withoutText(action)));
@@ -124,12 +124,12 @@ export class TaskProgress {
 
   /** Returns the number of statements that were done at this time. */
   doneAt(atMs: number): number {
-    return this.doneAtMs.filter((doneMs) => doneMs <= atMs).length;
+    return this.#doneAtMs.filter((doneMs) => doneMs <= atMs).length;
   }
 
   /** Returns the number of statements that were done before the latest tick. Several can come true at once. */
   doneBeforeLatestAt(atMs: number): number {
-    return Math.max(0, this.doneAtMs.indexOf(this.doneAtMs[this.doneAt(atMs) - 1] ?? NaN));
+    return Math.max(0, this.#doneAtMs.indexOf(this.#doneAtMs[this.doneAt(atMs) - 1] ?? NaN));
   }
 
   /** Returns the answer that the run had given to the task's question at this time. */
@@ -143,9 +143,9 @@ export class TaskProgress {
   rewound(lab: Lab): TaskProgress | null {
     if (lab.nowMs < this.start.atMs) return null;
     const progress = new TaskProgress(this.lesson, this.position, lab);
-    progress.doneAtMs = this.doneAtMs.filter((atMs) => atMs <= lab.nowMs);
-    if (this.hasStrayedAt(lab.nowMs)) progress.strayedAtMs = this.strayedAtMs;
-    progress.begun = this.begun;
+    progress.#doneAtMs = this.#doneAtMs.filter((atMs) => atMs <= lab.nowMs);
+    if (this.hasStrayedAt(lab.nowMs)) progress.#strayedAtMs = this.#strayedAtMs;
+    progress.#begun = this.#begun;
     progress.update(lab);
     return progress;
   }
@@ -153,7 +153,7 @@ export class TaskProgress {
   /** Call this after each action. */
   update(lab: Lab): void {
     const { task } = this;
-    const { view: start, earlierEvents } = this.begun;
+    const { view: start, earlierEvents } = this.#begun;
     const events = lab.events(start.atMs - 1).slice(earlierEvents);
     let messages: readonly PastMessage[] | undefined;
     const history: TaskHistory = {
@@ -163,9 +163,9 @@ export class TaskProgress {
       messages: () => (messages ??= lab.messagesBetween(start.atMs, lab.nowMs)),
       at: (atMs) => lab.view(atMs),
     };
-    if (!this.isComplete && task.strays?.(history) === true) this.strayedAtMs = Math.min(this.strayedAtMs, lab.nowMs);
+    if (!this.isComplete && task.strays?.(history) === true) this.#strayedAtMs = Math.min(this.#strayedAtMs, lab.nowMs);
     while (!this.hasStrayedAt(lab.nowMs) && task.statements[this.done]?.isTrue(history) === true)
-      this.doneAtMs.push(lab.nowMs);
+      this.#doneAtMs.push(lab.nowMs);
     this.holdsTime = this.done === 0 && task.holdsTime?.(history) === true;
     this.firstEventMs = events[0]?.atMs ?? Infinity;
   }

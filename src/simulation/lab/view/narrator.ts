@@ -28,7 +28,7 @@ export type CoreEvent = Readonly<
 /** Selects the events worth narrating, in both the practice lab and the live view. */
 export class Narrator {
   /** Who voted for whom, in each term that could still elect a leader. */
-  private readonly elections = new Map<number, Map<number, number>>();
+  readonly #elections = new Map<number, Map<number, number>>();
 
   /** `members` is the state before the event. */
   tell(member: number, happening: CoreEvent, members: readonly NarratedMember[]): NarratedEvent[] {
@@ -36,14 +36,14 @@ export class Narrator {
     if (before === undefined) return [];
     const told = toldOf(member, happening, before);
     // Once an election is decided, a candidate giving up is not worth mentioning.
-    const isNews = told !== null && (told.type !== 'not-elected' || this.elections.has(told.term));
-    return [...(isNews ? [told] : []), ...this.splitVotes(member, happening, members)];
+    const isNews = told !== null && (told.type !== 'not-elected' || this.#elections.has(told.term));
+    return [...(isNews ? [told] : []), ...this.#splitVotes(member, happening, members)];
   }
 
   /** A vote is split only once no member can get a quorum in its term. That is no news after a later term has begun. */
-  private splitVotes(member: number, happening: CoreEvent, members: readonly NarratedMember[]): NarratedEvent[] {
+  #splitVotes(member: number, happening: CoreEvent, members: readonly NarratedMember[]): NarratedEvent[] {
     if (happening.type !== 'role' && happening.type !== 'vote') return [];
-    const { elections } = this;
+    const elections = this.#elections;
     const { term } = happening;
     if (happening.type === 'vote') {
       if (happening.granted && !happening.isPreVote) elections.get(term)?.set(member, happening.candidate);

@@ -13,40 +13,40 @@ import type {
 
 /** A time series in which each value holds until the next. */
 class Track<Value> {
-  private readonly times: number[] = [];
-  private readonly values: Value[] = [];
+  readonly #times: number[] = [];
+  readonly #values: Value[] = [];
 
   get last(): Value | undefined {
-    return this.values[this.values.length - 1];
+    return this.#values[this.#values.length - 1];
   }
 
   /** Times must not decrease. */
   add(atMs: number, value: Value): void {
-    this.times.push(atMs);
-    this.values.push(value);
+    this.#times.push(atMs);
+    this.#values.push(value);
   }
 
   removeLast(): void {
-    this.times.pop();
-    this.values.pop();
+    this.#times.pop();
+    this.#values.pop();
   }
 
   at(ms: number): Value | undefined {
-    return this.values[this.countUntil(ms) - 1];
+    return this.#values[this.#countUntil(ms) - 1];
   }
 
   /** Returns the values after `fromMs`, up to and including `toMs`. */
   between(fromMs: number, toMs: number): readonly Value[] {
-    return this.values.slice(this.countUntil(fromMs), this.countUntil(toMs));
+    return this.#values.slice(this.#countUntil(fromMs), this.#countUntil(toMs));
   }
 
   forEach(visit: (value: Value, atMs: number) => void): void {
-    this.values.forEach((value, position) => visit(value, this.times[position] ?? 0));
+    this.#values.forEach((value, position) => visit(value, this.#times[position] ?? 0));
   }
 
   /** The number of values with this time or an earlier one. */
-  private countUntil(ms: number): number {
-    return countLeading(this.times.length, (index) => (this.times[index] ?? 0) <= ms);
+  #countUntil(ms: number): number {
+    return countLeading(this.#times.length, (index) => (this.#times[index] ?? 0) <= ms);
   }
 }
 
@@ -69,9 +69,9 @@ export class Recording {
   /** Incremented on every visible change. */
   changes = 0;
   /** Ordered by send time. */
-  private readonly messages = new Track<MessageTrack>();
+  readonly #messages = new Track<MessageTrack>();
   /** Messages that were held. */
-  private readonly delayed = new Set<MessageTrack>();
+  readonly #delayed = new Set<MessageTrack>();
 
   /** The latest state of each member. */
   get latest(): MemberView[] {
@@ -97,7 +97,7 @@ export class Recording {
   addMessage(message: PastMessage): MessageTrack {
     const track: MessageTrack = new Track();
     track.add(message.sentAtMs, message);
-    this.messages.add(message.sentAtMs, track);
+    this.#messages.add(message.sentAtMs, track);
     this.changes += 1;
     return track;
   }
@@ -105,15 +105,15 @@ export class Recording {
   changeMessage(atMs: number, track: MessageTrack, change: Partial<PastMessage>): void {
     if (track.last === undefined) return;
     track.add(atMs, { ...track.last, ...change });
-    if (change.fate === 'held') this.delayed.add(track);
+    if (change.fate === 'held') this.#delayed.add(track);
     this.changes += 1;
   }
 
   /** Returns the messages that were in flight at any point between `fromMs` and `toMs`, as they were at `toMs`. */
   messagesBetween(fromMs: number, toMs: number): PastMessage[] {
     const earliestMs = fromMs - longestFlightMs;
-    const earlier = [...this.delayed].filter(({ last }) => last !== undefined && last.sentAtMs <= earliestMs);
-    return [...earlier, ...this.messages.between(earliestMs, toMs)]
+    const earlier = [...this.#delayed].filter(({ last }) => last !== undefined && last.sentAtMs <= earliestMs);
+    return [...earlier, ...this.#messages.between(earliestMs, toMs)]
       .flatMap((track) => track.at(toMs) ?? [])
       .filter(({ end }) => end === null || end.atMs > fromMs);
   }

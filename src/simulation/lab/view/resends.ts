@@ -10,16 +10,16 @@ import type { NarratedEvent } from './narrator.ts';
  */
 export class Resends {
   /** How often each command has been sent to a leader, or appended by its own member as the leader. */
-  private readonly submissions = new Map<string, number>();
+  readonly #submissions = new Map<string, number>();
   /** The entries that were appended after a resend, by term and index, each with the member that resent it. */
-  private readonly resenders = new Map<string, number>();
+  readonly #resenders = new Map<string, number>();
 
   /** Call this after each step of a core, before `attribute`. Returns an event for each message that repeats commands. */
   stepped(self: MemberId, raft: Raft, effects: readonly Effect[]): NarratedEvent[] {
     const events: NarratedEvent[] = [];
     for (const effect of effects) {
       if (effect.type === 'send' && effect.message.type === 'propose') {
-        const repeated = effect.message.commands.filter(({ sequence }) => this.submit(self, sequence) > 1);
+        const repeated = effect.message.commands.filter(({ sequence }) => this.#submit(self, sequence) > 1);
         const texts = repeated.map(({ payload }) => writtenText(payload));
         if (texts.length > 0)
           events.push({ type: 'resent', member: memberNumber(self), to: memberNumber(effect.to), texts });
@@ -27,8 +27,8 @@ export class Resends {
         for (const entry of raft.entries(asLogIndex(effect.event.from), asLogIndex(effect.event.to))) {
           if (entry.kind !== 'command') continue;
           const { member, sequence, term, index } = entry;
-          const count = member === self ? this.submit(self, sequence) : this.countOf(member, sequence);
-          if (count > 1) this.resenders.set(`${term} ${index}`, memberNumber(member));
+          const count = member === self ? this.#submit(self, sequence) : this.#countOf(member, sequence);
+          if (count > 1) this.#resenders.set(`${term} ${index}`, memberNumber(member));
         }
       }
     }
@@ -39,18 +39,18 @@ export class Resends {
   attribute(event: NarratedEvent, raft: Raft): NarratedEvent {
     if (event.type !== 'appended' && event.type !== 'committed') return event;
     const [entry] = raft.entries(asLogIndex(event.index), asLogIndex(event.index));
-    const resentBy = this.resenders.get(`${entry?.term} ${event.index}`);
+    const resentBy = this.#resenders.get(`${entry?.term} ${event.index}`);
     return resentBy === undefined ? event : { ...event, resentBy };
   }
 
   /** Returns the new count. */
-  private submit(member: MemberId, sequence: Sequence): number {
-    const count = this.countOf(member, sequence) + 1;
-    this.submissions.set(`${member} ${sequence}`, count);
+  #submit(member: MemberId, sequence: Sequence): number {
+    const count = this.#countOf(member, sequence) + 1;
+    this.#submissions.set(`${member} ${sequence}`, count);
     return count;
   }
 
-  private countOf(member: MemberId, sequence: Sequence): number {
-    return this.submissions.get(`${member} ${sequence}`) ?? 0;
+  #countOf(member: MemberId, sequence: Sequence): number {
+    return this.#submissions.get(`${member} ${sequence}`) ?? 0;
   }
 }

@@ -33,34 +33,34 @@ const poorLinks: Readonly<Record<Exclude<LinkFault, 'cut'>, DegradedLink>> = {
 
 /** The links between the members, and all messages in flight. */
 export class Traffic {
-  private readonly cluster: SimulatedCluster;
-  private readonly recording: Recording;
-  private readonly flights = new Map<number, Flight>();
-  private lastId = 0;
+  readonly #cluster: SimulatedCluster;
+  readonly #recording: Recording;
+  readonly #flights = new Map<number, Flight>();
+  #lastId = 0;
   /** Messages that have reached a laptop, but not its core yet. A duplicated message has several tracks. */
-  private readonly arrived = new WeakMap<Message, MessageTrack[]>();
+  readonly #arrived = new WeakMap<Message, MessageTrack[]>();
   /** For each response, the verdict on its request. */
-  private readonly reasons = new WeakMap<Message, Pick<PastMessage, 'because' | 'followsNewerTerm'>>();
+  readonly #reasons = new WeakMap<Message, Pick<PastMessage, 'because' | 'followsNewerTerm'>>();
 
   constructor(cluster: SimulatedCluster, recording: Recording) {
-    this.cluster = cluster;
-    this.recording = recording;
+    this.#cluster = cluster;
+    this.#recording = recording;
   }
 
   /** Sends a message, which arrives on schedule unless the user intervenes. */
   carry(sent: SentMessage, arrivesAtMs: number, arrive: () => void): void {
-    const view = this.describe(sent, arrivesAtMs);
-    const flight = { sent, track: this.recording.addMessage(view), arrive };
-    this.flights.set(view.id, flight);
-    this.cluster.at(arrivesAtMs, () => {
-      if (flight.track.last?.fate === 'arrives' && this.flights.delete(view.id)) this.deliver(flight);
+    const view = this.#describe(sent, arrivesAtMs);
+    const flight = { sent, track: this.#recording.addMessage(view), arrive };
+    this.#flights.set(view.id, flight);
+    this.#cluster.at(arrivesAtMs, () => {
+      if (flight.track.last?.fate === 'arrives' && this.#flights.delete(view.id)) this.#deliver(flight);
     });
   }
 
   lose(sent: SentMessage): void {
-    const atMs = this.cluster.nowMs + lostMessageMs;
-    const track = this.recording.addMessage({ ...this.describe(sent, atMs), fate: 'lost' });
-    this.cluster.at(atMs, () => this.end(track, 'lost'));
+    const atMs = this.#cluster.nowMs + lostMessageMs;
+    const track = this.#recording.addMessage({ ...this.#describe(sent, atMs), fate: 'lost' });
+    this.#cluster.at(atMs, () => this.#end(track, 'lost'));
   }
 
   /** Called when a member's core has handled a message. */
@@ -70,21 +70,23 @@ export class Traffic {
     isTermAdopted: boolean,
     effects: readonly Effect[],
   ): void {
-    const track = this.arrived.get(message)?.shift();
-    if (track !== undefined) this.end(track, verdict, isTermAdopted && verdict !== 'newer-term');
+    const track = this.#arrived.get(message)?.shift();
+    if (track !== undefined) this.#end(track, verdict, isTermAdopted && verdict !== 'newer-term');
     for (const effect of effects) {
       if (
         effect.type === 'send' &&
         effect.to === from &&
         responses[message.type]?.includes(effect.message.type) === true
       )
-        this.reasons.set(effect.message, { because: verdict, ...(isTermAdopted && { followsNewerTerm: true }) });
+        this.#reasons.set(effect.message, { because: verdict, ...(isTermAdopted && { followsNewerTerm: true }) });
     }
   }
 
   /** Returns false if the message is no longer in flight. */
   intervene(type: (typeof messageActions)[number], id: number): boolean {
-    const { cluster, recording, flights } = this;
+    const cluster = this.#cluster;
+    const recording = this.#recording;
+    const flights = this.#flights;
     const flight = flights.get(id);
     const view = flight?.track.last;
     if (flight === undefined || view === undefined) return false;
@@ -99,46 +101,47 @@ export class Traffic {
       case 'drop':
         flights.delete(id);
         recording.changeMessage(cluster.nowMs, track, { fate: 'lost' });
-        cluster.at(Math.max(cluster.nowMs, view.arrivesAtMs), () => this.end(track, 'lost'));
+        cluster.at(Math.max(cluster.nowMs, view.arrivesAtMs), () => this.#end(track, 'lost'));
         return true;
       case 'deliver':
         flights.delete(id);
-        this.deliver(flight);
+        this.#deliver(flight);
         return true;
     }
   }
 
   /** Returns false if the link does not exist or is already in this state. */
   changeLink(type: (typeof linkActions)[number], from: number, to: number): boolean {
-    if (from === to || Math.max(from, to) >= this.cluster.all.length) return false;
+    if (from === to || Math.max(from, to) >= this.#cluster.all.length) return false;
     const fault = (
       { cut: 'cut', 'cut-one-way': 'cut', 'slow-link': 'slow', 'lossy-link': 'lossy', heal: null } as const
     )[type];
-    const hasChanged = this.setFault(from, to, fault);
-    return (type !== 'cut-one-way' && this.setFault(to, from, fault)) || hasChanged;
+    const hasChanged = this.#setFault(from, to, fault);
+    return (type !== 'cut-one-way' && this.#setFault(to, from, fault)) || hasChanged;
   }
 
   /** Cuts the links between the two sides, and restores any cut within a side. Returns false if nothing changes. */
   split(first: number, last: number): boolean {
-    const members = [...this.cluster.all.keys()];
+    const members = [...this.#cluster.all.keys()];
     if (first > last || last >= members.length || last - first + 1 === members.length) return false;
     const isInside = (member: number): boolean => member >= first && member <= last;
-    const before = this.recording.links.last;
+    const before = this.#recording.links.last;
     for (const { from, to, fault } of before ?? [])
-      if (fault === 'cut' && isInside(from) === isInside(to)) this.setFault(from, to, null);
+      if (fault === 'cut' && isInside(from) === isInside(to)) this.#setFault(from, to, null);
     for (const from of members)
-      for (const to of members) if (isInside(from) !== isInside(to)) this.setFault(from, to, 'cut');
-    return this.recording.links.last !== before;
+      for (const to of members) if (isInside(from) !== isInside(to)) this.#setFault(from, to, 'cut');
+    return this.#recording.links.last !== before;
   }
 
   healAll(): boolean {
-    const links = this.recording.links.last ?? [];
-    for (const { from, to } of links) this.setFault(from, to, null);
+    const links = this.#recording.links.last ?? [];
+    for (const { from, to } of links) this.#setFault(from, to, null);
     return links.length > 0;
   }
 
-  private setFault(from: number, to: number, fault: LinkFault | null): boolean {
-    const { cluster, recording } = this;
+  #setFault(from: number, to: number, fault: LinkFault | null): boolean {
+    const cluster = this.#cluster;
+    const recording = this.#recording;
     const { network, nowMs } = cluster;
     const links = recording.links.last ?? [];
     const isThis = (link: LinkView): boolean => link.from === from && link.to === to;
@@ -151,38 +154,38 @@ export class Traffic {
     recording.links.add(nowMs, fault === null ? others : [...others, { from, to, fault }]);
     recording.changes += 1;
     if (fault !== 'cut') return true;
-    for (const [id, { sent }] of this.flights) if (sent.from === from && sent.to === to) this.intervene('drop', id);
+    for (const [id, { sent }] of this.#flights) if (sent.from === from && sent.to === to) this.intervene('drop', id);
     return true;
   }
 
-  private deliver({ sent, track, arrive }: Flight): void {
-    const tracks = [...(this.arrived.get(sent.message) ?? []), track];
-    this.arrived.set(sent.message, tracks);
+  #deliver({ sent, track, arrive }: Flight): void {
+    const tracks = [...(this.#arrived.get(sent.message) ?? []), track];
+    this.#arrived.set(sent.message, tracks);
     arrive();
     if (!tracks.includes(track)) return;
-    const waits = this.cluster.numbered(sent.to).isPaused;
+    const waits = this.#cluster.numbered(sent.to).isPaused;
     if (!waits) tracks.pop();
-    this.end(track, waits ? 'waits' : 'lost');
+    this.#end(track, waits ? 'waits' : 'lost');
   }
 
   /** A message that has waited for a sleeping laptop keeps the time of its arrival. */
-  private end(track: MessageTrack, outcome: MessageOutcome, isTermAdopted = false): void {
-    const { nowMs } = this.cluster;
+  #end(track: MessageTrack, outcome: MessageOutcome, isTermAdopted = false): void {
+    const { nowMs } = this.#cluster;
     const end = { atMs: track.last?.end?.atMs ?? nowMs, outcome, ...(isTermAdopted && { isTermAdopted }) };
-    this.recording.changeMessage(nowMs, track, { end });
+    this.#recording.changeMessage(nowMs, track, { end });
   }
 
-  private describe(sent: SentMessage, arrivesAtMs: number): PastMessage {
+  #describe(sent: SentMessage, arrivesAtMs: number): PastMessage {
     const { from, to, message } = sent;
-    const reason = this.reasons.get(message);
+    const reason = this.#reasons.get(message);
     return {
-      id: (this.lastId += 1),
+      id: (this.#lastId += 1),
       from,
       to,
       term: message.term,
       ...describeMessage(sent, reason?.because),
       ...reason,
-      sentAtMs: this.cluster.nowMs,
+      sentAtMs: this.#cluster.nowMs,
       arrivesAtMs,
       fate: 'arrives',
       end: null,
