@@ -3,13 +3,13 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension, StateEffectType } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
-import type { SourceRange } from '../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../src/notes/text/text-range.ts';
 
-export const setRevealedRange: StateEffectType<SourceRange> = StateEffect.define();
+export const setRevealedRange: StateEffectType<TextRange> = StateEffect.define();
 
 const mark = Decoration.mark({ class: 'cm-found-text' });
 
-const foundField = StateField.define<SourceRange | null>({
+const foundField = StateField.define<TextRange | null>({
   create: () => null,
   update(shown, transaction) {
     const found = transaction.effects.find((effect) => effect.is(setRevealedRange))?.value;
@@ -22,7 +22,7 @@ const foundField = StateField.define<SourceRange | null>({
   provide: (field) => EditorView.decorations.from(field, marksOf),
 });
 
-function marksOf(found: SourceRange | null): DecorationSet {
+function marksOf(found: TextRange | null): DecorationSet {
   return found !== null && found.from < found.to ? Decoration.set(mark.range(found.from, found.to)) : Decoration.none;
 }
 

@@ -1,8 +1,9 @@
 /** Collaborative undo, which avoids duplicating text that someone else has already restored. */
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { StateField, Transaction, type StateCommand } from '@codemirror/state';
+import type { TextRange } from '../../src/notes/text/text-range.ts';
 import { insertionsIn, isSameRestoredText, mapInsertions, findDuplicateRange } from '../../src/text/restored-text.ts';
-import type { TrackedInsertion, RestoredRange } from '../../src/text/restored-text.ts';
+import type { TrackedInsertion } from '../../src/text/restored-text.ts';
 import { withoutClosedThreads } from './suggesting/decided-threads.ts';
 import { acrossHistories } from './suggesting/mode-commands.ts';
 
@@ -35,7 +36,7 @@ const undoWithoutCopies: StateCommand = ({ state, dispatch }) =>
 export const undoOnce = acrossHistories(withoutClosedThreads(undoWithoutCopies), undoDepth);
 export const redoOnce = acrossHistories(withoutClosedThreads(redo), redoDepth);
 
-function surplusOf(own: TrackedInsertion, { state }: Transaction): RestoredRange | null {
+function surplusOf(own: TrackedInsertion, { state }: Transaction): TextRange | null {
   for (const other of state.field(remoteInsertions, false) ?? []) {
     if (!isSameRestoredText(own.text, other.text)) continue;
     // The members may also delete a duplicate, so we must pick the same copy as they do.

@@ -1,4 +1,4 @@
-import type { SourceRange } from '../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../src/notes/text/text-range.ts';
 import { wordDifferences } from '../../src/text/word-diff.ts';
 
 /** A sentence is cut this many characters from the difference. */
@@ -32,7 +32,7 @@ export function differingSentences(first: string, second: string): [string, stri
 }
 
 /** Returns how many characters of its sentences come before and after a range. */
-function contextOf(text: string, { from, to }: SourceRange): { before: number; after: number } {
+function contextOf(text: string, { from, to }: TextRange): { before: number; after: number } {
   const start = Math.max(0, from - maxContext);
   const nearby = text.slice(start, to + maxContext);
   const written = text.slice(from, to);
@@ -51,7 +51,7 @@ function contextOf(text: string, { from, to }: SourceRange): { before: number; a
 }
 
 /** `ranges` are in order, and may overlap. */
-function excerptOf(text: string, ranges: readonly SourceRange[]): string {
+function excerptOf(text: string, ranges: readonly TextRange[]): string {
   let [excerpt, end] = ['', 0];
   for (const { from, to } of [...ranges, { from: text.length, to: text.length }]) {
     const omitted = text.slice(end, from);

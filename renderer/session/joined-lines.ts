@@ -3,7 +3,7 @@
  * one, a rebase joins the lines on either side of it, which neither of them did.
  */
 import { ChangeSet, type Text } from '@codemirror/state';
-import type { SourceRange } from '../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../src/notes/text/text-range.ts';
 
 /** One person's change, rebased over the other's, and the text that it applies to. */
 interface RebasedChange {
@@ -35,8 +35,8 @@ export function splitLinesAt(positions: readonly number[], text: Text): ChangeSe
 }
 
 /** Returns the new ranges of the changes that delete from the end of one line to the start of another. */
-function joinsOf({ changes, before }: RebasedChange): SourceRange[] {
-  const joins: SourceRange[] = [];
+function joinsOf({ changes, before }: RebasedChange): TextRange[] {
+  const joins: TextRange[] = [];
   changes.desc.iterChangedRanges((start, end, from, to) => {
     if (start < end && before.lineAt(start).to === start && before.lineAt(end).from === end) joins.push({ from, to });
   });

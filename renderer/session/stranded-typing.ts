@@ -4,7 +4,7 @@
  * repairs this with a further edit. As in a merge, typing follows a move and wins over a deletion.
  */
 import { EditorSelection, Transaction, type ChangeSet, type ChangeSpec, type Text } from '@codemirror/state';
-import type { SourceRange } from '../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../src/notes/text/text-range.ts';
 import { contestedWords } from '../../src/text/contested-words.ts';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
 import { deletedRanges } from '../../src/notes/text/deleted-ranges.ts';
@@ -31,11 +31,11 @@ interface Removal {
 
 interface StrandedTyping {
   /** The range before the removal. */
-  readonly typed: SourceRange;
+  readonly typed: TextRange;
   /** The range after the removal. */
-  readonly rebased: SourceRange;
+  readonly rebased: TextRange;
   /** The removed ranges within `typed`. Insertions at several places become one once the text between them is gone. */
-  readonly gaps: readonly SourceRange[];
+  readonly gaps: readonly TextRange[];
   readonly contexts: readonly [Context, ...Context[]];
 }
 
@@ -112,7 +112,7 @@ function strandedBy(removal: Removal, typing: ChangeSet): StrandedTyping[] {
 }
 
 /** Returns the line and the word around `typed`, in that order, as far as they lie within `removed`. */
-function lostContexts(text: Text, typed: SourceRange, removed: SourceRange, hasGaps: boolean): Context[] {
+function lostContexts(text: Text, typed: TextRange, removed: TextRange, hasGaps: boolean): Context[] {
   const slice = (from: number, to: number): string => withoutCriticMarks(text.sliceString(from, to));
   const [lineStart, lineEnd] = [text.lineAt(typed.from).from, text.lineAt(typed.to).to];
   const head = slice(Math.max(removed.from, lineStart), typed.from);
@@ -197,7 +197,7 @@ function restore({ changes, before, after: text }: Removal, typing: StrandedTypi
 }
 
 /** Returns the part of a gap that belongs to the same word or line as the typing on either side of it. */
-function textToRestore(text: Text, { from, to }: SourceRange, separator: Separator): string {
+function textToRestore(text: Text, { from, to }: TextRange, separator: Separator): string {
   const [hasTail, hasHead] = [!isSeparator(text, from - 1, separator), !isSeparator(text, to, separator)];
   const gap = withoutCriticMarks(text.sliceString(from, to));
   const [first = '', ...rest] = gap.split(separator === ' ' ? wordBreak : '\n');
@@ -206,7 +206,7 @@ function textToRestore(text: Text, { from, to }: SourceRange, separator: Separat
 }
 
 /** New lines bring a line break at one end. Moves it to the other end if a deletion has taken the break there. */
-function separateLines(text: Text, { from, to }: SourceRange): ChangeSpec[] {
+function separateLines(text: Text, { from, to }: TextRange): ChangeSpec[] {
   const isBreak = (at: number): boolean => isLineBreak(text, at);
   if (isWholeLines(text, { from, to })) return [];
   if (isBreak(to - 1) && isBreak(to))
@@ -222,13 +222,13 @@ function separateLines(text: Text, { from, to }: SourceRange): ChangeSpec[] {
   return [];
 }
 
-function insertedRanges(changes: ChangeSet): SourceRange[] {
-  const ranges: SourceRange[] = [];
+function insertedRanges(changes: ChangeSet): TextRange[] {
+  const ranges: TextRange[] = [];
   changes.desc.iterChangedRanges((_fromA, _toA, from, to) => void (from < to && ranges.push({ from, to })));
   return ranges;
 }
 
-function isWholeLines(text: Text, { from, to }: SourceRange): boolean {
+function isWholeLines(text: Text, { from, to }: TextRange): boolean {
   return [0, 1].some((shift) => isLineBreak(text, from - shift) && isLineBreak(text, to - shift));
 }
 

@@ -1,7 +1,8 @@
 /** Rules shared by the HTML and Word exports, so that both contain the same text. */
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
-import type { ParsedNote, SourceRange } from './parsed-note.ts';
+import type { ParsedNote } from './parsed-note.ts';
 
 /**
  * Caps the total length of link targets, because thousands of short links can each repeat the long URL of one
@@ -36,7 +37,7 @@ export function usedDefinitionsOf(note: ParsedNote): Set<number> {
 export function codeOf(
   block: SyntaxNode,
   note: ParsedNote,
-  clip = (range: SourceRange): SourceRange => range,
+  clip = (range: TextRange): TextRange => range,
 ): { readonly label: string; readonly code: string } {
   const joined = (name: string): string =>
     block.getChildren(name).reduce((text, part) => text + note.textOf(clip(part)), '');
@@ -47,7 +48,7 @@ export function codeOf(
  * Returns the range that determines a block's direction. Skips callout types and footnote labels, which are in English
  * whatever the note's language.
  */
-export function directedTextOf(block: SyntaxNode): SourceRange {
+export function directedTextOf(block: SyntaxNode): TextRange {
   const label =
     block.getChild('CalloutTitle')?.firstChild ?? block.getChild('CalloutMark') ?? block.getChild('FootnoteLabel');
   return { from: label?.to ?? block.from, to: block.to };

@@ -8,12 +8,12 @@
  */
 import { visit, type Scalar } from 'yaml';
 import type { Splice } from '../notes/text/splices.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { frontMatterOf, maskVariables } from './grammar/front-matter.ts';
 import { isTagProperty, parseYaml, propertiesInYaml } from './grammar/properties.ts';
 import { hasBareWords } from './grammar/tag-values.ts';
-import type { SourceRange } from './parsed-note.ts';
 
-interface PlacedScalar extends SourceRange {
+interface PlacedScalar extends TextRange {
   readonly type: Scalar['type'];
   /** Whether spaces separate several values, as in `tags: {{title}}`. */
   readonly isSplitAtSpaces: boolean;
@@ -22,7 +22,7 @@ interface PlacedScalar extends SourceRange {
 /** `fillings` must be in document order. */
 export function filledText(text: string, fillings: readonly Splice[]): string {
   const masked = maskVariables(text);
-  const isIn = (range: SourceRange, { from, to }: SourceRange): boolean => range.from <= from && to <= range.to;
+  const isIn = (range: TextRange, { from, to }: TextRange): boolean => range.from <= from && to <= range.to;
   const values = scalarsIn(masked).flatMap((scalar) => {
     const own = fillings.filter((filling) => isIn(scalar, filling));
     return own.length === 0 ? [] : filledValue(text, scalar, own);
@@ -76,7 +76,7 @@ function needsNoQuotes(value: string): boolean {
   return propertiesInYaml(`name: [${value}]`)?.[0]?.values[0]?.text === value;
 }
 
-function filled(text: string, { from, to }: SourceRange, fillings: readonly Splice[]): string {
+function filled(text: string, { from, to }: TextRange, fillings: readonly Splice[]): string {
   const parts = fillings.map((filling, i) => text.slice(fillings[i - 1]?.to ?? from, filling.from) + filling.insert);
   return parts.join('') + text.slice(fillings.at(-1)?.to ?? from, to);
 }

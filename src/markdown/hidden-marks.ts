@@ -1,11 +1,12 @@
 /** Defines which characters are hidden from readers. Shared by the editor, exports, previews and search. */
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { decodeHTMLStrict } from 'entities/decode';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { showsCalloutType } from './callouts.ts';
 import { imageNodes, isOneOf, nameOf, nodeMatcher } from './node-kinds.ts';
-import { urlNodeOf, isFirstBlock, linkTextOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
+import { urlNodeOf, isFirstBlock, linkTextOf, type ParsedNote } from './parsed-note.ts';
 
-export interface HiddenMark extends SourceRange {
+export interface HiddenMark extends TextRange {
   /** The text that readers see instead. Empty for most marks. */
   readonly shown: string;
 }
@@ -97,7 +98,7 @@ export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly Hi
   }
 }
 
-function withSpace({ from, to }: SourceRange, note: ParsedNote, shown = ''): HiddenMark {
+function withSpace({ from, to }: TextRange, note: ParsedNote, shown = ''): HiddenMark {
   return mark(from, /[ \t]/.test(note.slice(to, to + 1)) ? to + 1 : to, shown);
 }
 
@@ -142,7 +143,7 @@ function linkMarks(link: SyntaxNode, note: ParsedNote): readonly HiddenMark[] {
  * Returns a `[[link]]`'s hidden marks. It shows its label, or else its target. For an embedded image, the label is
  * really a size.
  */
-function noteLinkMarks(link: SourceRange, note: ParsedNote): readonly HiddenMark[] {
+function noteLinkMarks(link: TextRange, note: ParsedNote): readonly HiddenMark[] {
   const { from = link.from, label = null } = note.noteLinkOf(link) ?? {};
   const end = link.to - 2;
   const isSize = from > link.from && /^\s*\d+(?:x\d+)?$/.test(label ?? '');

@@ -1,5 +1,6 @@
 /** Renders a note as HTML. All note text is escaped, so the result needs no sanitising. */
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { noteAtAddress, type NotePlace } from './addresses.ts';
 import { calloutToneOf, showsCalloutType } from './callouts.ts';
 import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
@@ -24,7 +25,7 @@ import {
   type NodeNames,
 } from './node-kinds.ts';
 import { OpenElements } from './open-elements.ts';
-import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
+import { isFirstBlock, isTag, type ParsedNote } from './parsed-note.ts';
 import { diagramSourceOf } from './diagrams.ts';
 import { keepSpaces, showsIndentation, startOfIndentation } from './kept-spaces.ts';
 import { linkAnchorsOf, type LinkAnchor } from './places.ts';
@@ -64,11 +65,11 @@ export type Inclusion = 'none' | 'content' | 'element';
 /** A passage to render in the context of its note. */
 export interface RenderedPart {
   readonly note: ParsedNote;
-  readonly content: SourceRange;
+  readonly content: TextRange;
   /** The outermost blocks that the passage touches. */
-  readonly scope: SourceRange;
+  readonly scope: TextRange;
   /** Text to leave out. */
-  readonly cuts: readonly SourceRange[];
+  readonly cuts: readonly TextRange[];
   inclusionOf(node: SyntaxNode): Inclusion;
   numberOf(item: SyntaxNode): number | null;
 }
@@ -222,7 +223,7 @@ class HtmlWriter {
     return html.replace(/<p(?: dir="\w+")?><\/p>\n/g, '');
   }
 
-  #clipped(range: SourceRange): SourceRange {
+  #clipped(range: TextRange): TextRange {
     const limits = this.#part?.content ?? range;
     const from = Math.max(range.from, limits.from);
     return { from, to: Math.max(from, Math.min(range.to, limits.to)) };
@@ -373,7 +374,7 @@ class HtmlWriter {
   }
 
   /** Returns the direction of the text after a tag, reading ahead because the summary may be in the next paragraph. */
-  #directionAfter({ to }: SourceRange): Direction {
+  #directionAfter({ to }: TextRange): Direction {
     return directionOf(this.#shown.textOf({ from: to, to: to + 200 })) ?? this.#open.direction;
   }
 
@@ -394,7 +395,7 @@ class HtmlWriter {
     return this.#link(node, this.#target.linkTo(address), `${title} rel="noreferrer"`);
   }
 
-  #link({ from, to }: SourceRange, href: string | null, attributes = ''): readonly [string, string] {
+  #link({ from, to }: TextRange, href: string | null, attributes = ''): readonly [string, string] {
     if (href === null || from < this.#linkEnd || !this.#hasRoomFor(href)) return ['', ''];
     this.#linkEnd = to;
     return [`<a${attribute('href', href)}${attributes}>`, '</a>'];

@@ -1,11 +1,12 @@
 /** Footnotes and reference links, which are tied to their definitions by a label that is valid only within one note. */
 import type { SyntaxNode } from '@lezer/common';
 import { withoutCriticMarks } from '../notes/text/critic-marks.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { isOneOf } from './node-kinds.ts';
-import { labelKey, labelRangeOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
+import { labelKey, labelRangeOf, type ParsedNote } from './parsed-note.ts';
 
 /** One occurrence of a label. The range includes its brackets. */
-export interface Label extends SourceRange {
+export interface Label extends TextRange {
   /** The spelling in the note, without brackets: `^1` or `report`. */
   readonly name: string;
   /** The normalised label. */
@@ -35,7 +36,7 @@ export function labelsOf(note: ParsedNote): Labels {
   const references: Label[] = [];
   const definitions: LabelDefinition[] = [];
   const firstReferences: number[] = [];
-  const labelAt = ({ from, to }: SourceRange, node: SyntaxNode): Label => {
+  const labelAt = ({ from, to }: TextRange, node: SyntaxNode): Label => {
     const written = note.slice(from, to).replace(/:$/, '');
     return { from, to: from + written.length, name: written.slice(1, -1), key: labelKey(written), node };
   };

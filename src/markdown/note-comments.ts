@@ -1,14 +1,15 @@
 /** The comments of a parsed note. */
 import { Tree } from '@lezer/common';
+import type { TextRange } from '../notes/text/text-range.ts';
 import type { ThreadOccurrence } from '../text/comment-threads.ts';
 import { criticMarkAt, type CriticMark } from '../notes/text/critic-marks.ts';
-import { ParsedNote, type SourceRange } from './parsed-note.ts';
+import { ParsedNote } from './parsed-note.ts';
 import type { VisibleText } from './visible-text.ts';
 
 export const isCriticMark = (name: string): boolean => name === 'PassageMark' || name === 'CriticComment';
 
 /** Returns the marks that touch a range, in document order. */
-export function criticMarksBetween(note: ParsedNote, range: SourceRange): CriticMark[] {
+export function criticMarksBetween(note: ParsedNote, range: TextRange): CriticMark[] {
   const marks: CriticMark[] = [];
   note.visitTouching(range, (node) => {
     if (isCriticMark(node.name)) marks.push(criticMarkAt(node.from, note.textOf(node)));

@@ -2,8 +2,9 @@
 import type { SyntaxNode } from '@lezer/common';
 import { runToCompletion } from '../notes/text/run-to-completion.ts';
 import { tagKey, type NoteLink } from '../notes/text/tags-and-links.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { noteAtAddress } from './addresses.ts';
-import { urlNodeOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
+import { urlNodeOf, type ParsedNote } from './parsed-note.ts';
 import { SelectiveParser } from './selective-parser.ts';
 import { positionedTags } from './tags/lines-of-tags.ts';
 import { mayHaveTags, propertyTags, textTags, type TagOccurrence } from './tags/tag-occurrences.ts';
@@ -11,7 +12,7 @@ import { mayHaveTags, propertyTags, textTags, type TagOccurrence } from './tags/
 /** A `[[link]]`, or a Markdown link or link definition whose address names a note. */
 export interface WrittenLink extends NoteLink {
   /** Absent for a `[[link]]`. `text` is the address without its escapes. */
-  readonly address?: SourceRange & { readonly text: string };
+  readonly address?: TextRange & { readonly text: string };
 }
 
 export interface TagsAndLinks {

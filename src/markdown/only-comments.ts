@@ -3,6 +3,7 @@
  * code is literal text, one before a bullet breaks a task, and one inside a URL changes the link.
  */
 import type { SyntaxNodeRef } from '@lezer/common';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { CommentFreeText } from '../text/comment-free-text.ts';
 import { marksOfPlace, threadsOf, type CommentThread } from '../text/comment-threads.ts';
 import { writeComment, type CriticMark, type NoteComment } from '../notes/text/critic-marks.ts';
@@ -10,7 +11,7 @@ import { lineMarksOf } from '../text/suggested-insertions.ts';
 import { hiddenMarksOf } from './hidden-marks.ts';
 import { kindOf, permits } from './node-kinds.ts';
 import { criticMarksOf, isCriticMark } from './note-comments.ts';
-import { ParsedNote, type SourceRange } from './parsed-note.ts';
+import { ParsedNote } from './parsed-note.ts';
 
 export interface CommentedNote {
   readonly parsed: ParsedNote;
@@ -71,7 +72,7 @@ function keepsFirstComments(old: CommentedNote, changed: CommentedNote, isOwn: C
 
 /** Serialises all other nodes and their hidden marks, with positions in the stripped text. */
 function* structureOf({ parsed, bare }: CommentedNote): Generator<void, string> {
-  const inBare = ({ from, to }: SourceRange): number[] =>
+  const inBare = ({ from, to }: TextRange): number[] =>
     [from, to].map((at) => afterBullet(bare.text, bare.positionOf(at)));
   const nodes: unknown[] = [];
   for (const cursor = parsed.tree.cursor(); cursor.next();) {

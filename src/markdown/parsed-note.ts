@@ -1,14 +1,10 @@
 import { Tree, type Parser, type SyntaxNode, type SyntaxNodeRef, type TreeFragment } from '@lezer/common';
 import { decodeHTMLStrict } from 'entities/decode';
 import { noteLinkAt, type NoteLink } from '../notes/text/tags-and-links.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { noteParser } from './grammar/note-parser.ts';
 import { allows, isOneOf, kindOf, type NodeNames } from './node-kinds.ts';
 
-/** Positions in UTF-16 code units. */
-export interface SourceRange {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** Satisfied by CodeMirror's `Text`. */
 interface Source {
@@ -21,7 +17,7 @@ export interface Destination {
   readonly title: string;
 }
 
-interface Definition extends SourceRange, Destination {}
+interface Definition extends TextRange, Destination {}
 
 /**
  * A syntax tree together with its source. Resolves anything that depends on other parts of the note, such as references
@@ -62,12 +58,12 @@ export class ParsedNote {
     return this.#source.sliceString(Math.max(0, from), to);
   }
 
-  textOf({ from, to }: SourceRange): string {
+  textOf({ from, to }: TextRange): string {
     return this.slice(from, to);
   }
 
   /** Visits the nodes that touch a range, outer ones first. `Tree.iterate` would step through every row of a table. */
-  visitTouching({ from, to }: SourceRange, visit: (node: SyntaxNodeRef) => void): void {
+  visitTouching({ from, to }: TextRange, visit: (node: SyntaxNodeRef) => void): void {
     const cursor = this.tree.cursor();
     const visitChildren = (): void => {
       if (!cursor.childAfter(from - 1)) return;
@@ -116,7 +112,7 @@ export class ParsedNote {
   }
 
   /** Parses a `NoteLink` node. The resulting range excludes any leading `!`. */
-  noteLinkOf(node: SourceRange): NoteLink | null {
+  noteLinkOf(node: TextRange): NoteLink | null {
     const text = this.textOf(node);
     const link = noteLinkAt(text, text.indexOf('['));
     return link === null ? null : { ...link, from: node.from + link.from, to: node.to };
@@ -209,7 +205,7 @@ const withWrittenAddress: NodeNames = ['Link', 'Image', 'LinkReference'];
 const sectionDefinitions = new WeakMap<Tree, readonly [string, Definition][]>();
 
 /** Returns the range of a reference's label, including its brackets. */
-export function labelRangeOf(node: SyntaxNode): SourceRange {
+export function labelRangeOf(node: SyntaxNode): TextRange {
   const label = node.getChild('LinkLabel');
   const from = node.from + (node.name === 'ImageReference' ? 1 : 0);
   return label !== null && label.to - label.from > 2 ? label : { from, to: label?.from ?? node.to };
@@ -235,7 +231,7 @@ export function urlNodeOf(node: SyntaxNode): SyntaxNode | null {
 }
 
 /** Returns the text between the first brackets of a link or an image, without the size of the image. */
-export function linkTextOf(node: SyntaxNode): SourceRange {
+export function linkTextOf(node: SyntaxNode): TextRange {
   const [open, close] = node.getChildren('LinkMark');
   return { from: open?.to ?? node.from, to: (node.getChild('ImageSize') ?? close)?.from ?? node.to };
 }

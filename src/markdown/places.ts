@@ -1,10 +1,11 @@
 /** The link targets within a note: headings, blocks with an `^id`, and footnotes. */
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { headingNodes, isOneOf } from './node-kinds.ts';
-import type { ParsedNote, SourceRange } from './parsed-note.ts';
+import type { ParsedNote } from './parsed-note.ts';
 import { VisibleText } from './visible-text.ts';
 
-export interface LinkAnchor extends SourceRange {
+export interface LinkAnchor extends TextRange {
   /** A heading's text, `^id` or `[^label]`. */
   readonly name: string;
   /** The URL fragment, unique within the note. Headings use the same slugs as GitHub. */
@@ -15,7 +16,7 @@ export interface LinkAnchor extends SourceRange {
 export function linkAnchorsOf(note: ParsedNote): LinkAnchor[] {
   const places: LinkAnchor[] = [];
   const uses = new Map<string, number>();
-  const add = ({ from, to }: SourceRange, name: string, wanted: string): void => {
+  const add = ({ from, to }: TextRange, name: string, wanted: string): void => {
     const count = uses.get(wanted) ?? 0;
     uses.set(wanted, count + 1);
     places.push({ from, to, name, anchor: count === 0 ? wanted : `${wanted}-${count}` });
@@ -89,7 +90,7 @@ export const slugOf = (text: string): string =>
  * Returns the block that an `^id` refers to. An ID in a paragraph of its own refers to the block above, such as a
  * table.
  */
-function blockOf(id: SyntaxNode): SourceRange {
+function blockOf(id: SyntaxNode): TextRange {
   let block = id;
   while (!block.type.is('Block') && block.parent !== null) block = block.parent;
   if (block.from < id.from) return block;

@@ -1,6 +1,7 @@
 /** Presents a fragment of Markdown without its syntax. A suggestion's wording may start and end in the middle of a list or a table. */
+import type { TextRange } from '../notes/text/text-range.ts';
 import { nameOf, type NodeName } from './node-kinds.ts';
-import { ParsedNote, type SourceRange } from './parsed-note.ts';
+import { ParsedNote } from './parsed-note.ts';
 import { VisibleText } from './visible-text.ts';
 import type { SuggestedWording } from '../text/suggestions.ts';
 
@@ -10,7 +11,7 @@ export interface StyledRun {
   readonly style: string;
 }
 
-export interface ReadableLine extends SourceRange {
+export interface ReadableLine extends TextRange {
   /** Where the text starts, after any marks of quotes, lists and headings. */
   readonly textFrom: number;
   /** A bullet, number or box, or empty. */
@@ -22,7 +23,7 @@ export interface ReadableLine extends SourceRange {
   /** The heading level, or 0. */
   readonly heading: number;
   /** Empty unless the line is a table row. */
-  readonly cells: readonly SourceRange[];
+  readonly cells: readonly TextRange[];
 }
 
 interface ReadableOptions {
@@ -64,7 +65,7 @@ export class ReadableText {
     });
   }
 
-  runsOf({ from, to }: SourceRange): StyledRun[] {
+  runsOf({ from, to }: TextRange): StyledRun[] {
     const runs: { text: string; style: string }[] = [];
     for (let at = from; at < to; at += 1) {
       const [text = '', style = ''] = [this.#shown[at], this.#styles[at]];
@@ -75,7 +76,7 @@ export class ReadableText {
     return runs;
   }
 
-  textOf({ from, to }: SourceRange): string {
+  textOf({ from, to }: TextRange): string {
     return this.#shown.slice(from, to).join('');
   }
 
@@ -104,12 +105,12 @@ export class ReadableText {
     };
   }
 
-  #readCells(row: string, from: number): SourceRange[] {
+  #readCells(row: string, from: number): TextRange[] {
     if (alignmentRow.test(row)) {
       this.#show(from, from + row.length, '');
       return [];
     }
-    const cells: SourceRange[] = [];
+    const cells: TextRange[] = [];
     let start = 0;
     for (const { 0: bar, index } of row.matchAll(/ ?(?<!\\)\| ?/g)) {
       if (index > 0) cells.push({ from: from + start, to: from + index });

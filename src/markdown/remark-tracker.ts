@@ -5,14 +5,14 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { deletedRanges } from '../notes/text/deleted-ranges.ts';
 import { runToCompletion } from '../notes/text/run-to-completion.ts';
-import type { SourceRange } from './parsed-note.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { mayHaveRemarkLine, readRemarks, remarkMarksIn, union } from './remarks.ts';
 
 export interface TrackedRemarks {
   readonly text: Text;
   readonly isUnclear: boolean;
   /** The sorted ranges that must stay inside a remark. Omits pairs that have been empty since they were typed. */
-  readonly guarded: readonly SourceRange[];
+  readonly guarded: readonly TextRange[];
 }
 
 export interface RemarkStep extends TrackedRemarks {
@@ -38,7 +38,7 @@ export function followChange(before: TrackedRemarks, changes: ChangeSet, text: T
     .filter(({ from, to }) => from < to);
   if (onlyChangesWords(before, changes)) return { text, isUnclear: before.isUnclear, guarded: kept, hasLoss: false };
   const { isUnclear, guarded: found } = remarksOf(text);
-  const isUsed = (range: SourceRange): boolean =>
+  const isUsed = (range: TextRange): boolean =>
     !isEmptyPair(text, range) || kept.some((each) => overlap(each, range));
   const guarded = found.filter(isUsed);
   const hasLoss = deletesMark(before, changes);
@@ -57,7 +57,7 @@ function remarksOf(text: Text): Omit<TrackedRemarks, 'text'> {
 
 function deletesMark({ text, guarded }: TrackedRemarks, changes: ChangeSet): boolean {
   const deleted = deletedRanges(changes);
-  const isHit = (range: SourceRange): boolean => deleted.some((each) => overlap(each, range));
+  const isHit = (range: TextRange): boolean => deleted.some((each) => overlap(each, range));
   return guarded.filter(isHit).some((range) => remarkMarksIn(text, range).some(isHit));
 }
 
@@ -77,7 +77,7 @@ function onlyChangesWords({ text, guarded }: TrackedRemarks, changes: ChangeSet)
 }
 
 /** Both lists are sorted. */
-function coversAll(outer: readonly SourceRange[], inner: readonly SourceRange[]): boolean {
+function coversAll(outer: readonly TextRange[], inner: readonly TextRange[]): boolean {
   let next = 0;
   return inner.every(({ from, to }) => {
     while ((outer[next]?.to ?? Infinity) < to) next += 1;
@@ -85,7 +85,7 @@ function coversAll(outer: readonly SourceRange[], inner: readonly SourceRange[])
   });
 }
 
-const isEmptyPair = (text: Text, { from, to }: SourceRange): boolean =>
+const isEmptyPair = (text: Text, { from, to }: TextRange): boolean =>
   /^(?:%%[\s>]*%%|<!--[\s>]*-->)$/.test(text.sliceString(from, to));
 
-const overlap = (a: SourceRange, b: SourceRange): boolean => a.from < b.to && b.from < a.to;
+const overlap = (a: TextRange, b: TextRange): boolean => a.from < b.to && b.from < a.to;

@@ -1,8 +1,9 @@
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { countLeading } from '../raft/binary-search.ts';
 import { hiddenMarksOf, type HiddenMark } from './hidden-marks.ts';
 import { isOneOf, type NodeNames } from './node-kinds.ts';
-import type { ParsedNote, SourceRange } from './parsed-note.ts';
+import type { ParsedNote } from './parsed-note.ts';
 
 /**
  * A note's visible text, as the editor shows it away from the cursor. Formulas appear as their TeX, and images as their
@@ -19,9 +20,9 @@ export class VisibleText {
   /** `range` is a single node, or any part of the note. Nodes named in `omitted` are dropped, and the `cuts` dropped or replaced. */
   constructor(
     note: ParsedNote,
-    range: SyntaxNode | SourceRange = note.tree.topNode,
+    range: SyntaxNode | TextRange = note.tree.topNode,
     omitted: NodeNames = [],
-    cuts: readonly (SourceRange & Partial<HiddenMark>)[] = [],
+    cuts: readonly (TextRange & Partial<HiddenMark>)[] = [],
   ) {
     const found: HiddenMark[] = cuts.map(({ from, to, shown = '' }) => ({ from, to, shown }));
     const enter = (node: SyntaxNodeRef): boolean => {
@@ -49,12 +50,12 @@ export class VisibleText {
   }
 
   /** Maps a range of `text` to the shortest corresponding source range. */
-  sourceOf(from: number, to: number): SourceRange {
+  sourceOf(from: number, to: number): TextRange {
     return { from: this.#characterAt(from).from, to: this.#characterAt(Math.max(from, to - 1)).to };
   }
 
   /** Returns the visible text of a source range. */
-  textOf({ from, to }: SourceRange): string {
+  textOf({ from, to }: TextRange): string {
     return this.text.slice(this.positionOf(from), this.positionOf(to));
   }
 
@@ -66,7 +67,7 @@ export class VisibleText {
     return (this.#places[index] ?? 0) + mark.shown.length + Math.max(0, position - mark.to);
   }
 
-  #characterAt(position: number): SourceRange {
+  #characterAt(position: number): TextRange {
     const index = lastIndexWhere(this.#places, (place) => place <= position);
     const mark = this.marks[index];
     const afterMark = position - (this.#places[index] ?? 0) - (mark?.shown.length ?? 0);

@@ -7,6 +7,7 @@ import type { ChangeSet, Text } from '@codemirror/state';
 import type { Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { reasonOf } from '../text/warning-reasons.ts';
 import { fitWarnings } from '../notes/text/fit-warnings.ts';
 import type { MergeWarning } from '../notes/text/merge-warnings.ts';
@@ -15,7 +16,6 @@ import type { EditorId } from '../notes/types.ts';
 import { findSuspectSentences } from './warnings/suspect-sentences.ts';
 import { warningsOf } from './warnings/merge-warnings.ts';
 import type { Review } from './warnings/review.ts';
-import type { TextSpan } from './warnings/statements.ts';
 import { canMergeByPosition, mergeByRules, type Closeness } from './can-merge-by-position.ts';
 import { quotesIn } from './passages/quotes.ts';
 import { isBlank } from './words/line-syntax.ts';
@@ -95,7 +95,7 @@ export function reviewRebase(
  * Returns the changed base passages that lost a line which both sides kept, or that now contain a line which the rules
  * would have changed or flagged.
  */
-function disputedPassages({ base, own, theirs, rebased }: RebasedEdits, present: Text): TextSpan[] {
+function disputedPassages({ base, own, theirs, rebased }: RebasedEdits, present: Text): TextRange[] {
   const { text, warnings } = mergeByRules(base, theirs, own.changes).note;
   const flagged = flaggedLines(text, warnings);
   const approved = Map.groupBy(
@@ -132,15 +132,15 @@ function meaningsOf(text: Text): string[] {
 }
 
 /** Returns the changed ranges, widened to whole lines. Changes in the same line are combined. */
-function changedPassages(base: Text, changes: readonly ChangeSet[]): TextSpan[] {
-  const spans: TextSpan[] = [];
+function changedPassages(base: Text, changes: readonly ChangeSet[]): TextRange[] {
+  const spans: TextRange[] = [];
   for (const each of changes)
     each.iterChangedRanges((from, to) => {
       // A deletion that ends at an empty line can also affect the start of the next block.
       const end = from < to && base.lineAt(to).length === 0 ? Math.min(to + 1, base.length) : to;
       spans.push({ from: base.lineAt(from).from, to: base.lineAt(end).to });
     });
-  const passages: TextSpan[] = [];
+  const passages: TextRange[] = [];
   for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
     const joined = from <= (passages.at(-1)?.to ?? -1) ? passages.pop() : undefined;
     passages.push({ from: joined?.from ?? from, to: Math.max(to, joined?.to ?? 0) });
@@ -157,7 +157,7 @@ function flaggedLines(text: Text, warnings: readonly MergeWarning[]): ReadonlySe
   return new Set([...warned, ...conflicts.flatMap(({ first, all }) => [...first, ...all])]);
 }
 
-function nearestAuthor({ authors }: RebasedEdits, passage: TextSpan): EditorId | null {
+function nearestAuthor({ authors }: RebasedEdits, passage: TextRange): EditorId | null {
   let nearest = { editor: null as EditorId | null, distance: Infinity };
   for (const { editor, changes } of authors)
     changes.iterChangedRanges((from, to) => {
@@ -167,16 +167,16 @@ function nearestAuthor({ authors }: RebasedEdits, passage: TextSpan): EditorId |
   return nearest.editor;
 }
 
-function lineNumbers(text: Text, { from, to }: TextSpan): number[] {
+function lineNumbers(text: Text, { from, to }: TextRange): number[] {
   const first = text.lineAt(from).number;
   return Array.from({ length: text.lineAt(to).number - first + 1 }, (_, i) => first + i);
 }
 
-function textAfter(changes: ChangeSet, passage: TextSpan, base: Text): string {
+function textAfter(changes: ChangeSet, passage: TextRange, base: Text): string {
   const { from, to } = mapped(passage, changes);
   return applyChanges(changes, base).sliceString(from, to);
 }
 
-function mapped({ from, to }: TextSpan, changes: ChangeSet): TextSpan {
+function mapped({ from, to }: TextRange, changes: ChangeSet): TextRange {
   return { from: changes.mapPos(from, -1), to: changes.mapPos(to, 1) };
 }

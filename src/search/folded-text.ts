@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { surrogateSafeLength } from '../notes/text/unicode.ts';
-import { fold, unfoldRange, type TextRange } from '../text/fold.ts';
+import { fold, unfoldRange, type TextBounds } from '../text/fold.ts';
 
 /** A chunk of this length takes under a millisecond to fold. */
 const partLength = 16_384;
@@ -10,9 +10,9 @@ export class FoldedText {
   readonly folded: string;
   readonly text: Text;
   /** The start of each part, in the text and in the folded text. */
-  readonly #parts: readonly TextRange[];
+  readonly #parts: readonly TextBounds[];
 
-  private constructor(text: Text, folded: string, parts: readonly TextRange[]) {
+  private constructor(text: Text, folded: string, parts: readonly TextBounds[]) {
     this.folded = folded;
     this.text = text;
     this.#parts = parts;
@@ -21,7 +21,7 @@ export class FoldedText {
   /** Folds a text, yielding after each chunk. */
   static *of(text: Text): Generator<void, FoldedText> {
     let folded = '';
-    const parts: TextRange[] = [];
+    const parts: TextBounds[] = [];
     for (let from = 0; from < text.length;) {
       const piece = text.sliceString(from, from + partLength + 1);
       const length = surrogateSafeLength(piece, Math.min(partLength, piece.length));
@@ -34,7 +34,7 @@ export class FoldedText {
   }
 
   /** Maps a range of the folded text back to the note's text. */
-  unfold([from, to]: TextRange): TextRange {
+  unfold([from, to]: TextBounds): TextBounds {
     const [start, foldedStart] = this.#parts.filter(([, foldedFrom]) => foldedFrom <= from).at(-1) ?? [0, 0];
     const piece = this.text.sliceString(start, start + 2 * partLength);
     const [unfoldedFrom, unfoldedTo] = unfoldRange(piece, [from - foldedStart, to - foldedStart]);

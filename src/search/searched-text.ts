@@ -6,13 +6,13 @@ import { readableComment } from '../markdown/readable-comments.ts';
 import { VisibleText } from '../markdown/visible-text.ts';
 import { CommentFreeText } from '../text/comment-free-text.ts';
 import { readComment, signaturePattern, type CriticMark } from '../notes/text/critic-marks.ts';
-import type { TextRange } from '../text/fold.ts';
+import type { TextBounds } from '../text/fold.ts';
 import { FoldedText } from './folded-text.ts';
 import { excerptAround, findBestMatch } from './words.ts';
 
 export interface TextMatch {
   /** The match's range in the Markdown source. */
-  readonly place: TextRange;
+  readonly place: TextBounds;
   /** An excerpt around the match. */
   readonly context: string;
 }

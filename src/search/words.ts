@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { surrogateSafeLength } from '../notes/text/unicode.ts';
-import { fold, unfoldRange, type TextRange } from '../text/fold.ts';
+import { fold, unfoldRange, type TextBounds } from '../text/fold.ts';
 
 /**
  * Splits a query into folded words. Text without spaces, such as Chinese, counts as one word, as does a quoted phrase.
@@ -16,7 +16,7 @@ export function searchWords(query: string): readonly string[] {
  * Returns the first occurrence of the words as a phrase, or else of the longest word. Returns null if any word is
  * missing.
  */
-export function findBestMatch(folded: string, words: readonly string[]): TextRange | null {
+export function findBestMatch(folded: string, words: readonly string[]): TextBounds | null {
   const together = placeOf(folded, words.join(' '));
   if (together !== null || !words.every((word) => placeOf(folded, word) !== null)) return together;
   const longest = words.reduce((best, word) => (word.length > best.length ? word : best), '');
@@ -24,7 +24,7 @@ export function findBestMatch(folded: string, words: readonly string[]): TextRan
 }
 
 /** A space in a phrase matches any whitespace, including line breaks. */
-function placeOf(folded: string, phrase: string, start = 0): TextRange | null {
+function placeOf(folded: string, phrase: string, start = 0): TextBounds | null {
   const [first = '', ...others] = phrase.split(' ');
   const spaces = /\s+/y;
   for (let from = folded.indexOf(first, start); from !== -1; from = folded.indexOf(first, from + 1)) {
@@ -41,14 +41,14 @@ function placeOf(folded: string, phrase: string, start = 0): TextRange | null {
 }
 
 /** Returns all occurrences of the words in a short text, sorted and with overlaps merged. */
-export function wordRanges(text: string, words: readonly string[]): readonly TextRange[] {
+export function wordRanges(text: string, words: readonly string[]): readonly TextBounds[] {
   const folded = fold(text);
-  const ranges: TextRange[] = [];
+  const ranges: TextBounds[] = [];
   for (const word of words) {
     for (let place = placeOf(folded, word); place !== null; place = placeOf(folded, word, place[1]))
       ranges.push(unfoldRange(text, place));
   }
-  const merged: TextRange[] = [];
+  const merged: TextBounds[] = [];
   for (const [from, to] of ranges.sort(([a], [b]) => a - b)) {
     const last = merged.at(-1);
     if (last !== undefined && from <= last[1]) merged[merged.length - 1] = [last[0], Math.max(last[1], to)];
@@ -65,7 +65,7 @@ const excerptLength = 200;
 const lengthBefore = 30;
 
 /** Returns an excerpt of the line around a match, with a leading ellipsis if it starts mid-line. */
-export function excerptAround(text: Text, [place]: TextRange): string {
+export function excerptAround(text: Text, [place]: TextBounds): string {
   const line = text.lineAt(place);
   const from = Math.max(line.from, place - lengthBefore);
   const part = text.sliceString(from, Math.min(line.to, from + excerptLength + 1));

@@ -9,6 +9,7 @@ import {
   type NoteComment,
 } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 
 /** One occurrence of a thread. Its `tail` is a run of adjacent marks: an optional passage end, followed by comments. */
 export interface ThreadOccurrence {
@@ -32,7 +33,7 @@ export interface CommentThread {
 export interface CommentThreads {
   readonly threads: readonly CommentThread[];
   /** Passages without a comment, which other apps use as highlights. */
-  readonly highlights: readonly { readonly from: number; readonly to: number }[];
+  readonly highlights: readonly TextRange[];
 }
 
 /**
@@ -45,7 +46,7 @@ export function threadsOf(marks: readonly CriticMark[], earlier: readonly Commen
     string,
     { comments: Map<string, NoteComment>; places: [ThreadOccurrence, ...ThreadOccurrence[]] }
   >();
-  const highlights: { from: number; to: number }[] = [];
+  const highlights: TextRange[] = [];
   const unlabelled: CriticMark[] = [];
   const labelled = new Map<string, CriticMark>();
   const numbered = createUniqueNamer();

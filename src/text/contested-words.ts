@@ -1,12 +1,8 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { Splice } from '../notes/text/splices.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { wouldJoinWords } from './tokens.ts';
 
-/** A range of whole words. */
-export interface ContestedWords {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** Limits the search for word boundaries in languages without spaces. */
 export const maxWordLength = 30;
@@ -15,7 +11,7 @@ export const maxWordLength = 30;
  * Returns the words of `text` that both changes replace, in different ways. A rebase would blend the replacements: it
  * turns `10` into `3524` if one person writes `35` and the other `24`, and into `25` if they write `15` and `20`.
  */
-export function contestedWords(a: ChangeSet, b: ChangeSet, text: Text): ContestedWords[] {
+export function contestedWords(a: ChangeSet, b: ChangeSet, text: Text): TextRange[] {
   return wordsReplacedByBoth(a, b, text, (x, y) => !isSame(x, y));
 }
 
@@ -25,12 +21,12 @@ export function wordsReplacedByBoth(
   b: ChangeSet,
   text: Text,
   counts: (ofA: Splice, ofB: Splice) => boolean = () => true,
-): ContestedWords[] {
+): TextRange[] {
   const ofA = replacementsOf(a);
   const ofB = ofA.length === 0 ? [] : replacementsOf(b);
   if (ofB.length === 0) return [];
   const rivals = ofB.map((replacement) => ({ replacement, words: widenToWords(replacement, text) }));
-  const contested: ContestedWords[] = [];
+  const contested: TextRange[] = [];
   let next = 0;
   for (const replacement of ofA) {
     const { from, to } = widenToWords(replacement, text);
@@ -54,7 +50,7 @@ export function replacementsOf(changes: ChangeSet): Splice[] {
   return replacements;
 }
 
-function widenToWords({ from, to }: Splice, text: Text): ContestedWords {
+function widenToWords({ from, to }: Splice, text: Text): TextRange {
   const isInWord = (at: number): boolean => wouldJoinWords(text.sliceString(at - 2, at), text.sliceString(at, at + 2));
   let [start, end] = [from, to];
   while (from - start < maxWordLength && isInWord(start)) start -= 1;

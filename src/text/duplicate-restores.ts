@@ -1,15 +1,9 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../notes/text/apply-changes.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { threadsOf } from './comment-threads.ts';
 import { criticMarksIn, mayHaveCriticMarks } from '../notes/text/critic-marks.ts';
-import {
-  insertionsIn,
-  isSameRestoredText,
-  mapInsertions,
-  findDuplicateRange,
-  type TrackedInsertion,
-  type RestoredRange,
-} from './restored-text.ts';
+import { insertionsIn, isSameRestoredText, mapInsertions, findDuplicateRange, type TrackedInsertion } from './restored-text.ts';
 
 /**
  * Where an edit came from. `restore` means that this laptop is restoring a version, and `merge` is a change whose
@@ -59,8 +53,8 @@ export class DuplicateRestores {
   }
 
   /** Returns the ranges to delete, in order. Each pair of insertions is reported once. */
-  takeSecondCopies(): RestoredRange[] {
-    const copies: RestoredRange[] = [];
+  takeSecondCopies(): TextRange[] {
+    const copies: TextRange[] = [];
     for (const own of this.#insertions.filter(({ source }) => source !== 'other')) {
       for (const other of this.#insertions.filter(({ source }) => source === 'other')) {
         const copy = findDuplicateRange(this.#text, own, other);
@@ -79,9 +73,9 @@ export class DuplicateRestores {
 }
 
 /** Returns the start marks that deleting `copies` would orphan. Reopening a thread inserts these separately. */
-function startMarksOf(copies: readonly RestoredRange[], text: Text): RestoredRange[] {
+function startMarksOf(copies: readonly TextRange[], text: Text): TextRange[] {
   if (!copies.some(({ from, to }) => mayHaveCriticMarks(text.sliceString(from, to)))) return [];
-  const isDeleted = (mark: RestoredRange): boolean => copies.some(({ from, to }) => from < mark.to && mark.from < to);
+  const isDeleted = (mark: TextRange): boolean => copies.some(({ from, to }) => from < mark.to && mark.from < to);
   return threadsOf(criticMarksIn(text.toString()))
     .threads.flatMap(({ places }) => places)
     .flatMap(({ start, tail }) => (start !== null && !isDeleted(start) && tail.every(isDeleted) ? start : []))

@@ -5,7 +5,7 @@
  */
 
 /** Positions in UTF-16 code units. */
-export type TextRange = readonly [from: number, to: number];
+export type TextBounds = readonly [from: number, to: number];
 
 /** All characters that can change, except for the letters A to Z. Most Han characters have no variants. */
 const foldable = /[^\0-\x7f\u4e00-\u9fff]/gu;
@@ -37,7 +37,7 @@ const cache = new Map<string, string>();
 const maxCached = 20_000;
 
 /** Maps a range of `fold(text)` back to `text`, widened to whole characters with their accents. */
-export function unfoldRange(text: string, [from, to]: TextRange): TextRange {
+export function unfoldRange(text: string, [from, to]: TextBounds): TextBounds {
   let start: number | null = null;
   /** The position in the text minus the position in the folded text. */
   let shift = 0;

@@ -1,13 +1,10 @@
 /** Recognises text that two people have both restored after an accident, so that only one copy is kept. */
 import type { ChangeSet, Text } from '@codemirror/state';
+import type { TextRange } from '../notes/text/text-range.ts';
 
-export interface RestoredRange {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** The text that one edit inserted at one place, and the range that this text has now. */
-export interface TrackedInsertion extends RestoredRange {
+export interface TrackedInsertion extends TextRange {
   readonly text: string;
 }
 
@@ -45,10 +42,10 @@ export function isSameRestoredText(a: string, b: string): boolean {
  * Returns the range to delete if two insertions put the same text twice in a row, or else null. The range depends only
  * on the text and is as far right as possible, so one copy remains even if two laptops both delete it.
  */
-export function findDuplicateRange(text: Text, a: TrackedInsertion, b: TrackedInsertion): RestoredRange | null {
+export function findDuplicateRange(text: Text, a: TrackedInsertion, b: TrackedInsertion): TextRange | null {
   const { length } = a.text;
   const [first, second] = a.from < b.from ? [a, b] : [b, a];
-  const isWhole = ({ from, to }: RestoredRange): boolean => to - from === length;
+  const isWhole = ({ from, to }: TextRange): boolean => to - from === length;
   if (!isWhole(a) || !isWhole(b) || second.from < first.to || !isSameRestoredText(a.text, b.text)) return null;
   const rest = text.sliceString(first.from);
   let repeated = 0;

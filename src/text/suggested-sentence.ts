@@ -2,10 +2,10 @@
  * A suggestion may quote a single word, which other sentences can contain too. A merge or rebase knows the text that it
  * was written in, and so can tell its sentence from those.
  */
+import type { TextRange } from '../notes/text/text-range.ts';
 import type { CommentThread } from './comment-threads.ts';
 import { continuingPositions } from './continued-words.ts';
 import { insertionOf } from './suggested-insertions.ts';
-import type { PassageRange } from './suggestion-places.ts';
 import { readRewording } from './suggestions.ts';
 import { endsSentence, tokensOf, weightOf, wordsOf } from './tokens.ts';
 
@@ -20,7 +20,7 @@ export class SuggestedSentence {
    * Returns null if the thread's sentence does not matter: for a comment, for new lines, and for a replacement of words
    * that identify themselves. `text` has no comment marks.
    */
-  static of({ comments }: CommentThread, text: string, passage: PassageRange): SuggestedSentence | null {
+  static of({ comments }: CommentThread, text: string, passage: TextRange): SuggestedSentence | null {
     const wording = readRewording(comments[0]);
     if (wording === null) return null;
     const insertion = insertionOf(wording.before, wording.after);
@@ -33,16 +33,16 @@ export class SuggestedSentence {
   }
 
   /** Whether the sentence around `passage` has all of this one's words. */
-  isWhollyAround(text: string, passage: PassageRange): boolean {
+  isWhollyAround(text: string, passage: TextRange): boolean {
     return this.#keptAround(text, passage).length === this.#words.length;
   }
 
   /** Whether it has less than a third of them. Changing a single word is never a rewrite. */
-  isRewrittenAround(text: string, passage: PassageRange): boolean {
+  isRewrittenAround(text: string, passage: TextRange): boolean {
     return this.#words.length > 1 && 3 * weightOfAll(this.#keptAround(text, passage)) < weightOfAll(this.#words);
   }
 
-  #keptAround(text: string, passage: PassageRange): string[] {
+  #keptAround(text: string, passage: TextRange): string[] {
     // The sentence may have grown.
     const present = new Set(wordsAround(text, passage, 2 * sentenceReach));
     return this.#words.filter((word) => present.has(word));
@@ -53,7 +53,7 @@ export class SuggestedSentence {
 const isAmbiguous = (words: string, text: string): boolean =>
   !/\p{L}/u.test(words) || text.indexOf(words) !== text.lastIndexOf(words);
 
-function wordsAround(text: string, { from, to }: PassageRange, reach: number): string[] {
+function wordsAround(text: string, { from, to }: TextRange, reach: number): string[] {
   // The outermost tokens may be cut off.
   const left = tokensOf(text.slice(Math.max(0, from - reach), from)).slice(Number(from > reach));
   const right = tokensOf(text.slice(to, to + reach)).slice(0, to + reach < text.length ? -1 : undefined);

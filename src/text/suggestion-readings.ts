@@ -5,11 +5,12 @@
 import type { ChangeDesc, Text } from '@codemirror/state';
 import { commonEnds } from '../notes/text/common-ends.ts';
 import { withoutCriticMarks } from '../notes/text/critic-marks.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 import { CommentFreeText } from './comment-free-text.ts';
 import type { CommentThread } from './comment-threads.ts';
 import { IndexedChanges } from './indexed-changes.ts';
 import { tokenReach } from './suggested-insertions.ts';
-import { roomForMarks, type PassageRange } from './suggestion-places.ts';
+import { roomForMarks } from './suggestion-places.ts';
 import { suggestionOf, type SuggestedChange, type Suggestion } from './suggestions.ts';
 import { hasWords } from './tokens.ts';
 
@@ -73,7 +74,7 @@ function isSameThread({ suggestion: { thread: known }, shift }: SuggestionReadin
 }
 
 /** Returns the part of the note where an edit could change a reading. */
-function rangeRead(suggestion: Suggestion, doc: Text): PassageRange {
+function rangeRead(suggestion: Suggestion, doc: Text): TextRange {
   const { thread, before, after, changes } = suggestion;
   const [[place, ...copies], [change]] = [thread.places, changes];
   if (change === undefined || place.start === null || copies.length > 0) {
@@ -88,7 +89,7 @@ function rangeRead(suggestion: Suggestion, doc: Text): PassageRange {
 }
 
 /** Returns a suggestion's own lines, and those in which a text of the `sought` length could reach beyond its highlight. */
-function linesRead({ thread: { places }, before }: Suggestion, sought: number, doc: Text): PassageRange {
+function linesRead({ thread: { places }, before }: Suggestion, sought: number, doc: Text): TextRange {
   const [first, last = first] = [places[0], places.at(-1)];
   const reach = sought - Math.min(before.length, first.to - first.from);
   const end = last.tail.at(-1)?.to ?? last.to;
@@ -99,7 +100,7 @@ function linesRead({ thread: { places }, before }: Suggestion, sought: number, d
 }
 
 /** Returns a change's passage, as much of its new wording as the note already has around that, and a word on each side. */
-function wordsRead({ passage, from, to, insert }: SuggestedChange, doc: Text): PassageRange {
+function wordsRead({ passage, from, to, insert }: SuggestedChange, doc: Text): TextRange {
   // The thread's own comment follows the passage, and contains both wordings.
   const reach = 2 * (passage.to - passage.from + insert.length) + roomForMarks;
   const [start, end] = [Math.max(0, passage.from - reach), Math.min(doc.length, passage.to + reach)];

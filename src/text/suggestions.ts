@@ -5,6 +5,7 @@
  *
  * So the text, its tags and its merges stay as they are until someone accepts.
  */
+import type { TextRange } from '../notes/text/text-range.ts';
 import { CommentFreeText } from './comment-free-text.ts';
 import { marksOfPlace, fullOccurrencesOf, type CommentThread, type ThreadOccurrence } from './comment-threads.ts';
 import { commonTokenEnds } from '../notes/text/common-ends.ts';
@@ -16,7 +17,7 @@ import {
 } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import { insertionOf, quotesTooLittle, type SuggestedInsertion } from './suggested-insertions.ts';
-import { presentWording, type PassageRange, type SlicedText, type SuggestedWording } from './suggestion-places.ts';
+import { presentWording, type SlicedText, type SuggestedWording } from './suggestion-places.ts';
 
 export type { SuggestedWording };
 
@@ -30,7 +31,7 @@ export interface Suggestion extends SuggestedWording {
 }
 
 export interface SuggestedChange extends Splice {
-  readonly passage: PassageRange;
+  readonly passage: TextRange;
   /** Set for a pure insertion, which still applies after another change to its passage. */
   readonly insertion: SuggestedInsertion | null;
 }
@@ -180,7 +181,7 @@ function placesOf(thread: CommentThread): ThreadOccurrence[] {
 }
 
 /** Returns null if the suggestion does not apply to the passage at `place`. */
-export function changeAt(place: PassageRange, rewording: SuggestedWording, note: SlicedText): SuggestedChange | null {
+export function changeAt(place: TextRange, rewording: SuggestedWording, note: SlicedText): SuggestedChange | null {
   const passage = new CommentFreeText(note.slice(place.from, place.to));
   if (passage.text !== rewording.before || isInserted(place, rewording, note)) return null;
   if (fillsOccupiedCell(place, rewording, note)) return null;
@@ -203,7 +204,7 @@ const roomForMarks = 500;
  * Whether a suggested insertion has already been made, for example if `sharp` follows the passage of `"nine" → "nine
  * sharp"`. This happens when a merge resurrects an accepted thread.
  */
-function isInserted({ from, to }: PassageRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
+function isInserted({ from, to }: TextRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
   if (!after.startsWith(before) && !after.endsWith(before)) return false;
   const [wanted, reach] = [wordsAndSigns(after), after.length + roomForMarks];
   const bareText = (start: number, end: number): string => withoutCriticMarks(note.slice(Math.max(0, start), end));
@@ -214,7 +215,7 @@ function isInserted({ from, to }: PassageRange, { before, after }: SuggestedWord
   return found.join('') === after;
 }
 
-function splitsLine({ to }: PassageRange, insertion: SuggestedInsertion, note: SlicedText): boolean {
+function splitsLine({ to }: TextRange, insertion: SuggestedInsertion, note: SlicedText): boolean {
   if (insertion.quoted === '' || insertion.parts.at(-1)?.text.startsWith('\n') !== true) return false;
   return quotesTooLittle(insertion, stripTruncatedComment(withoutCriticMarks(note.slice(to, to + cellReach))));
 }
@@ -226,7 +227,7 @@ const cellReach = 5_000;
  * Whether a suggestion for an empty table cell would add to text that the cell now has. Its passage is only the cell's
  * padding, so typing in the cell does not change it.
  */
-function fillsOccupiedCell({ from, to }: PassageRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
+function fillsOccupiedCell({ from, to }: TextRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
   if (!/^[ |]+$/.test(before)) return false;
   const left = withoutCriticMarks(note.slice(Math.max(0, from - cellReach), from));
   // The slice can end inside a comment.

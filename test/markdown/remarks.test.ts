@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { SourceRange } from '../../src/markdown/parsed-note.ts';
 import { findComments, readRemarks, titleBeforeRemark } from '../../src/markdown/remarks.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
+import type { TextRange } from '../../src/notes/text/text-range.ts';
 
 const comment = (text: string): string =>
   writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
 
 /** Checks that exactly the ranges between ‹ and › are found. */
-function expectRanges(find: (text: string) => Generator<void, SourceRange[]>, marked: string): void {
+function expectRanges(find: (text: string) => Generator<void, TextRange[]>, marked: string): void {
   const text = marked.replace(/[‹›]/g, '');
   const found = runToCompletion(find(text)).reduceRight(
     (rest, { from, to }) => `${rest.slice(0, from)}‹${rest.slice(from, to)}›${rest.slice(to)}`,

@@ -1,7 +1,6 @@
 /** Commands that change the block type of lines, or insert a block. */
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import {
   blankLineOf,
@@ -12,6 +11,7 @@ import {
   type LineMarks,
 } from '../../../src/markdown/typing/line-marks.ts';
 import { moveOutsidePairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import { bold, inlineCode, italic, strikethrough, underline, type FormatToggle } from './styles.ts';
@@ -52,9 +52,9 @@ export const insertBlock =
 /** Prefixes the selected lines with `mark`, replacing any list or heading marker. Removes it if they all have it. */
 export function toggleBlock(mark: string): FormatToggle {
   const isQuote = mark === '> ';
-  const rangeOf = (state: EditorState, { from }: Line): SourceRange =>
+  const rangeOf = (state: EditorState, { from }: Line): TextRange =>
     (isQuote ? quoteOf : markOf)(lineMarksAt(state, from));
-  const hasMark = (state: EditorState, { from, to }: SourceRange): boolean =>
+  const hasMark = (state: EditorState, { from, to }: TextRange): boolean =>
     normalized(state.sliceDoc(from, to)) === mark;
   const run: Command = (view) => {
     const { state } = view;
@@ -96,12 +96,12 @@ export function selectedBlockLines(state: EditorState): { readonly first: Line; 
   };
 }
 
-const markOf = ({ line, outer, textFrom }: LineMarks): SourceRange => ({
+const markOf = ({ line, outer, textFrom }: LineMarks): TextRange => ({
   from: line.from + outer.length,
   to: textFrom,
 });
 
-const quoteOf = ({ line }: LineMarks): SourceRange => ({
+const quoteOf = ({ line }: LineMarks): TextRange => ({
   from: line.from,
   to: line.from + (/^> ?/.exec(line.text)?.[0].length ?? 0),
 });

@@ -2,7 +2,6 @@
 import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import { itemsAndQuotes, underlinedHeadings } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { contentOf, frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
 import {
   asIndentation,
@@ -25,6 +24,7 @@ import {
   textOf,
 } from '../../../src/markdown/typing/pairs.ts';
 import { isJustTyped } from '../../../src/markdown/typing/typing-state.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /**
  * Continues a list or quote on the next line, or ends it if the item is empty. With `isSoft`, the new line belongs to
@@ -81,7 +81,7 @@ function enterInListOfProperty({ line }: LineMarks, at: number): TransactionSpec
  *
  *     '```⏎  - a‸⏎```' Enter → '```⏎  - a⏎  ‸⏎```'
  */
-function breakLineOfCode(view: EditorView, marks: LineMarks, { from, to }: SourceRange): boolean {
+function breakLineOfCode(view: EditorView, marks: LineMarks, { from, to }: TextRange): boolean {
   return insert(view, from, to, `\n${continuationOf(marks)}${leadingSpaces(view.state, marks, from)}`);
 }
 
@@ -109,7 +109,7 @@ function enterAtMarks(state: EditorState, marks: LineMarks, at: number, isSoft: 
  *     '- a‸' Shift-Enter → '- a⏎  ‸'
  *     'Plan‸⏎===' Enter → 'Plan⏎===⏎‸'
  */
-function breakLineOfText(view: EditorView, marks: LineMarks, { from, to }: SourceRange, isSoft: boolean): boolean {
+function breakLineOfText(view: EditorView, marks: LineMarks, { from, to }: TextRange, isSoft: boolean): boolean {
   const { state } = view;
   const { line, textFrom, marker, heading } = marks;
   const start = isSoft && from > textFrom ? continuationOf(marks) : startOfNextLine(state, marks, to);
@@ -212,7 +212,7 @@ function frameBeside(state: EditorState, direction: 1 | -1): Frame | null {
   return frameAt(state, beside);
 }
 
-function isTypingFence(state: EditorState, content: SourceRange | null): boolean {
+function isTypingFence(state: EditorState, content: TextRange | null): boolean {
   const { head } = state.selection.main;
   const isInContent = content !== null && head >= content.from && head <= content.to;
   return !isInContent && isJustTyped(state, head);
@@ -236,7 +236,7 @@ function removeFrame(view: EditorView, frame: Frame): boolean {
 }
 
 /** Returns false if the cursor is in the content already, or the key points away from it. */
-function enterFrame(view: EditorView, content: SourceRange, direction: 1 | -1): boolean {
+function enterFrame(view: EditorView, content: TextRange, direction: 1 | -1): boolean {
   const { head } = view.state.selection.main;
   const isEntering = direction === 1 ? head < content.from : head > content.to;
   if (isEntering) view.dispatch({ selection: { anchor: direction === 1 ? content.from : content.to } });

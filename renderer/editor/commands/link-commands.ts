@@ -4,10 +4,10 @@ import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
 import { escapeUrl, isUrl } from '../../../src/markdown/addresses.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { inlineTexts, nestedParts, expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
 import { isInCode } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAt } from '../../../src/markdown/typing/pairs.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /** Returns the selected link's URL, or the selection itself if it is a URL. */
 export function selectedUrl(state: EditorState): string {
@@ -48,7 +48,7 @@ function changeFor(state: EditorState, address: string, selects: boolean): Trans
 }
 
 /** A link cannot span paragraphs, list items or cells, or contain just one mark of a pair. */
-function linkable(state: EditorState, selection: SourceRange): SourceRange | undefined {
+function linkable(state: EditorState, selection: TextRange): TextRange | undefined {
   const [text] = inlineTexts(state, selection);
   if (text === undefined) return undefined;
   const pairs = pairsAt(state, text);

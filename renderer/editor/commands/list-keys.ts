@@ -2,7 +2,6 @@
 import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import {
   isBlank,
@@ -12,6 +11,7 @@ import {
   neighbourOf,
 } from '../../../src/markdown/typing/line-marks.ts';
 import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 
 /** How to indent or outdent a list item. */
@@ -158,8 +158,8 @@ function changesOf(state: EditorState, item: SyntaxNode, move: Move): ChangeSpec
 }
 
 /** Returns the start numbers of sub-lists that directly follow text. Outside a numbered list, these must be 1. */
-function firstNumbersIn(state: EditorState, item: SyntaxNode): SourceRange[] {
-  const numbers: SourceRange[] = [];
+function firstNumbersIn(state: EditorState, item: SyntaxNode): TextRange[] {
+  const numbers: TextRange[] = [];
   item.cursor().iterate(({ name, node }) => {
     const mark = name === 'OrderedList' ? markOf(node.getChild('ListItem') ?? node) : null;
     if (mark === null || state.sliceDoc(mark.from, mark.to - 1) === '1') return;

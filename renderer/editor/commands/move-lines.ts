@@ -6,7 +6,6 @@ import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { isOneOf, underlinedHeadings, type NodeNames } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
 import { endsWithHardBreak } from '../../../src/markdown/typing/hard-breaks.ts';
 import {
@@ -19,6 +18,7 @@ import {
 } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { expandToFolds } from '../marks/folds.ts';
 
@@ -66,20 +66,20 @@ export const moveKeys: readonly KeyBinding[] = [
 ];
 
 /** `above` is a position in the line that will precede the moved lines. */
-function blankLineAbove(state: EditorState, own: SourceRange, above: number): string {
+function blankLineAbove(state: EditorState, own: TextRange, above: number): string {
   if (above < 0 || isBlank(state.doc.lineAt(above)) || !needsBlankLine(state, own)) return '';
   return `${blankLineOf(lineMarksAt(state, own.from))}\n`;
 }
 
 /** An underlined heading, a table and a whole numbered list would continue the text directly above them. */
-function needsBlankLine(state: EditorState, lines: SourceRange): boolean {
+function needsBlankLine(state: EditorState, lines: TextRange): boolean {
   const { marker, line } = lineMarksAt(state, lines.from);
   const block = nodeAround(state, line.to, -1, marker === '' ? [...underlinedHeadings, 'Table'] : ['OrderedList']);
   return block !== null && contains(lines, wholeLines(state, block));
 }
 
 /** The lines to move, and the lines to swap them with. */
-type Exchange = readonly [own: SourceRange, other: SourceRange];
+type Exchange = readonly [own: TextRange, other: TextRange];
 
 /** Returns null if the selected lines cannot move. */
 function exchangeOf(state: EditorState, direction: Direction): Exchange | null {
@@ -101,7 +101,7 @@ function exchangeOf(state: EditorState, direction: Direction): Exchange | null {
  *     '```⏎a⏎b‸⏎```' Alt-ArrowUp → '```⏎b‸⏎a⏎```'
  *     '```⏎a‸⏎b⏎```' Alt-ArrowUp → '```⏎a‸⏎b⏎```'
  */
-function exchangeInFrame(state: EditorState, frame: Frame, lines: SourceRange, direction: Direction): Exchange | null {
+function exchangeInFrame(state: EditorState, frame: Frame, lines: TextRange, direction: Direction): Exchange | null {
   const isTable = frame.name === 'Table';
   const head = isTable ? state.doc.lineAt(frame.first.to + 1) : frame.first;
   const body = { from: head.to + 1, to: isTable ? frame.last.to : frame.last.from - 1 };
@@ -121,7 +121,7 @@ function exchangeOfItems(
 ): Exchange | null {
   const other = neighbourOf(direction === 1 ? last : first, direction);
   // In `- - a`, the inner item has no line of its own.
-  const hasOwnLine = ({ from }: SourceRange): boolean => !/[^\s>]/.test(lineMarksAt(state, from).outer);
+  const hasOwnLine = ({ from }: TextRange): boolean => !/[^\s>]/.test(lineMarksAt(state, from).outer);
   if (other === null || !hasOwnLine(other) || !hasOwnLine(first)) return null;
   return [wholeLines(state, { from: first.from, to: last.to }), wholeLines(state, other)];
 }
@@ -147,13 +147,13 @@ function exchangeOfBlocks(state: EditorState, first: Line, last: Line, direction
 }
 
 /** Returns the line to swap with. A block that needs a blank line above it skips over blank lines. */
-function lineToPass(state: EditorState, own: SourceRange, direction: Direction): Line | null {
+function lineToPass(state: EditorState, own: TextRange, direction: Direction): Line | null {
   let line = lineBeside(state, own, direction);
   while (line !== null && isBlank(line) && needsBlankLine(state, own)) line = lineBeside(state, line, direction);
   return line;
 }
 
-function lineBeside({ doc }: EditorState, { from, to }: SourceRange, direction: Direction): Line | null {
+function lineBeside({ doc }: EditorState, { from, to }: TextRange, direction: Direction): Line | null {
   const at = direction === 1 ? to + 1 : from - 1;
   return at < 0 || at > doc.length ? null : doc.lineAt(at);
 }
@@ -170,7 +170,7 @@ function selectedItems(state: EditorState, first: Line, last: Line): readonly [S
 }
 
 /** Returns the outermost block around `line`, within the given quotes, that a moved line must skip as a whole. */
-function blockOf(state: EditorState, line: Line, quotes: string): SourceRange {
+function blockOf(state: EditorState, line: Line, quotes: string): TextRange {
   const names: NodeNames = [
     'BulletList',
     'OrderedList',
@@ -192,7 +192,7 @@ function blockOf(state: EditorState, line: Line, quotes: string): SourceRange {
 }
 
 /** Lines that share a pair of marks stay together. */
-function withWholePairs(state: EditorState, { from, to }: SourceRange): SourceRange {
+function withWholePairs(state: EditorState, { from, to }: TextRange): TextRange {
   const [first, last] = [pairsAround(state, from)[0], pairsAround(state, to)[0]];
   if (first === undefined && last === undefined) return { from, to };
   return withWholePairs(state, wholeLines(state, { from: first?.from ?? from, to: last?.to ?? to }));
@@ -202,13 +202,13 @@ const quotesOf = (state: EditorState, { from }: Line): string =>
   asIndentation(lineMarksAt(state, from).outer).replace(/\s/g, '');
 
 /** Extends a range to whole lines, dropping the trailing blank lines that an item in a quote can have. */
-function wholeLines({ doc }: EditorState, { from, to }: SourceRange): SourceRange {
+function wholeLines({ doc }: EditorState, { from, to }: TextRange): TextRange {
   let last = doc.lineAt(to);
   while (isBlank(last) && last.from > from) last = doc.lineAt(last.from - 1);
   return { from: doc.lineAt(from).from, to: last.to };
 }
 
-function numberAt(state: EditorState, position: number): (SourceRange & { readonly text: string }) | null {
+function numberAt(state: EditorState, position: number): (TextRange & { readonly text: string }) | null {
   const { line, outer, marker } = lineMarksAt(state, position);
   const text = /^\d+/.exec(marker)?.[0];
   const from = line.from + outer.length;

@@ -1,7 +1,6 @@
 /** Inline formats, such as bold, code and subscript. */
 import type { EditorState, Text, TransactionSpec } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { inlineTexts, nestedParts, expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
 import { contains, isInCode, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import {
@@ -16,6 +15,7 @@ import {
 import type { Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
 import { setStyles, typingState } from '../../../src/markdown/typing/typing-state.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { IndexedChanges } from '../../../src/text/indexed-changes.ts';
 import { ignoringComments } from '../comments/comment-free-copy.ts';
 import { refuseFormat } from '../marks/refusal.ts';
@@ -144,14 +144,14 @@ function togglePairAtCursor(state: EditorState, head: number, marks: PairMarks):
   };
 }
 
-function wordToFormat(state: EditorState, head: number): SourceRange | null {
+function wordToFormat(state: EditorState, head: number): TextRange | null {
   const word = state.wordAt(head);
   // Chinese has no spaces, so the "word" before the cursor would be half a sentence.
   return word !== null && head === word.to && /\p{Script=Han}/u.test(state.sliceDoc(word.from, word.to)) ? null : word;
 }
 
 /** Applies the format to each line and cell in a range, or removes it if they all have it. */
-function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): TransactionSpec {
+function toggleIn(state: EditorState, range: TextRange, marks: PairMarks): TransactionSpec {
   const texts = inlineTexts(state, range).map((part) => {
     const text = expandToAtomicSpans(part, pairsAt(state, part));
     const styled = pairsAt(state, text).filter((pair) => isOf(pair, marks));
@@ -197,24 +197,24 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
  *
  *     '‸a **b** $c$‸' Mod-e → '`‸a` **`b`** $c$‸'
  */
-export function splitAtMarks(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+export function splitAtMarks(range: TextRange, pairs: readonly Pair[]): TextRange[] {
   const hasText = ({ kind, close }: Pair): boolean =>
     (kind === 'style' || kind === 'wrapper') && !close.includes('](attachments/');
   return subtractRanges(
     range,
-    pairs.flatMap((pair): SourceRange[] => (hasText(pair) ? marksOf(pair) : [pair])),
+    pairs.flatMap((pair): TextRange[] => (hasText(pair) ? marksOf(pair) : [pair])),
   );
 }
 
-export function trimRange(doc: Text, from: number, to: number): SourceRange {
+export function trimRange(doc: Text, from: number, to: number): TextRange {
   const text = doc.sliceString(from, to);
   const start = from + text.length - text.trimStart().length;
   return { from: start, to: start + text.trim().length };
 }
 
 /** Drops empty ranges, and those that overlap an earlier one. */
-export function apart(ranges: readonly SourceRange[]): SourceRange[] {
-  const kept: SourceRange[] = [];
+export function apart(ranges: readonly TextRange[]): TextRange[] {
+  const kept: TextRange[] = [];
   for (const range of ranges) if (range.from < range.to && range.from >= (kept.at(-1)?.to ?? 0)) kept.push(range);
   return kept;
 }

@@ -5,10 +5,10 @@
 import { EditorState, Prec } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { CommentFreeText } from '../../../src/text/comment-free-text.ts';
 import { firstIndex } from '../../../src/text/indexed-changes.ts';
 import { criticMarksBetween, criticMarksOf } from '../../../src/markdown/note-comments.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { marksOfPlace, type ThreadOccurrence } from '../../../src/text/comment-threads.ts';
 import { withoutCriticMarks, type CriticMark } from '../../../src/notes/text/critic-marks.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
@@ -103,9 +103,9 @@ const moveThreads = EditorState.transactionFilter.of((transaction) => {
 /** Remembers the threads whose whole passage is cut. Returns changes that remove their marks from the new document. */
 function cut({ startState: state, changes }: Transaction): ChangeSpec {
   if (state.field(threadsField) === null) return [];
-  const removed: SourceRange[] = [];
+  const removed: TextRange[] = [];
   changes.iterChangedRanges((from, to) => void (from < to && removed.push({ from, to })));
-  const marksIn = (range: SourceRange): CriticMark[] => criticMarksBetween(parsedNoteOf(state), range);
+  const marksIn = (range: TextRange): CriticMark[] => criticMarksBetween(parsedNoteOf(state), range);
   const places = threadsIn(state)
     .flatMap((thread) => thread.places)
     .filter((place) => {
@@ -121,7 +121,7 @@ function cut({ startState: state, changes }: Transaction): ChangeSpec {
 }
 
 /** Returns a function that describes a range of the text that is cut from `start` on. */
-function anchorsFrom(state: EditorState, start: number): (range: SourceRange) => Anchor {
+function anchorsFrom(state: EditorState, start: number): (range: TextRange) => Anchor {
   const bare = new CommentFreeText(state.sliceDoc(), criticMarksOf(parsedNoteOf(state)));
   const offset = bare.positionOf(start);
   const occurrencesOf = occurrencesIn(bare.text.slice(offset));
@@ -145,7 +145,7 @@ function occurrencesIn(text: string): (words: string) => readonly number[] {
   };
 }
 
-function cutThread(state: EditorState, place: ThreadOccurrence, anchorOf: (range: SourceRange) => Anchor): CutThread {
+function cutThread(state: EditorState, place: ThreadOccurrence, anchorOf: (range: TextRange) => Anchor): CutThread {
   const texts = inlineTexts(state, place);
   const tail = place.tail.map(({ source }) => source).join('');
   return {
@@ -156,7 +156,7 @@ function cutThread(state: EditorState, place: ThreadOccurrence, anchorOf: (range
   };
 }
 
-function pasted(state: EditorState, range: SourceRange, threads: readonly CutThread[]): ChangeSpec {
+function pasted(state: EditorState, range: TextRange, threads: readonly CutThread[]): ChangeSpec {
   const occurrencesOf = occurrencesIn(state.sliceDoc(range.from, range.to));
   const find = ({ words, earlier }: Anchor): number | null => {
     const at = occurrencesOf(words)[earlier];

@@ -5,7 +5,7 @@
 import { isolateHistory } from '@codemirror/commands';
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import { EditorView, type Command } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { marksOfPlace, replySplices, threadSplices } from '../../../src/text/comment-threads.ts';
 import {
   newThreadId,
@@ -51,12 +51,12 @@ export function beginComment(view: EditorView, random = Math.random): boolean {
   return beginDraft(view, newThreadId(random), passageIn(state, chosenRange(state)));
 }
 
-function chosenRange(state: EditorState): SourceRange {
+function chosenRange(state: EditorState): TextRange {
   const { main } = state.selection;
   return main.empty ? (state.wordAt(main.head) ?? state.doc.lineAt(main.head)) : main;
 }
 
-function beginDraft(view: EditorView, key: string, passage: SourceRange | null): boolean {
+function beginDraft(view: EditorView, key: string, passage: TextRange | null): boolean {
   if (passage === null) return collapseSelection(view);
   const draft = { ...passage, key, text: '', replaces: '', earlier: [], edit: null };
   const effects = [

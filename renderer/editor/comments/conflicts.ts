@@ -6,13 +6,13 @@ import { isolateHistory } from '@codemirror/commands';
 import { StateField, type Text } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { openConflictsIn } from '../../../src/markdown/open-versions.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { resolvePropertyConflict, propertyConflictAt } from '../../../src/markdown/property-versions.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { createUniqueNamer } from '../../../src/text/comment-threads.ts';
 import { keepVersion, conflictAt, type TextConflict, type VersionChoice } from '../../../src/text/second-version.ts';
 
 /** The range covers both versions. */
-export interface ConflictCard extends SourceRange {
+export interface ConflictCard extends TextRange {
   /** Unique among all cards. */
   readonly key: string;
   readonly versions: TextConflict;

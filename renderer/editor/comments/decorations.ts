@@ -1,7 +1,7 @@
 /** Highlights passages and open questions, and notifies their cards of editor updates. */
 import { Prec, StateField, type EditorState, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet, type ViewUpdate } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import type { CommentThread } from '../../../src/text/comment-threads.ts';
 import { readRewording } from '../../../src/text/suggestions.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
@@ -42,11 +42,11 @@ function looksOf(name: string, more: Record<string, string> = {}): Readonly<Reco
 }
 
 /** A mark that spans a table's pipes would break its grid, so each line and cell gets its own. */
-function visibleTexts({ state, viewport }: EditorView, ranges: readonly SourceRange[]): SourceRange[] {
+function visibleTexts({ state, viewport }: EditorView, ranges: readonly TextRange[]): TextRange[] {
   return intersectRanges(viewport, ranges).flatMap((range) => inlineTexts(state, range));
 }
 
-const markAll = (look: Decoration, texts: readonly SourceRange[]): Range<Decoration>[] =>
+const markAll = (look: Decoration, texts: readonly TextRange[]): Range<Decoration>[] =>
   texts.map(({ from, to }) => look.range(from, to));
 
 const activityOf = (state: EditorState, key: string): 'active' | 'resting' =>

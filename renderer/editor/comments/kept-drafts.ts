@@ -2,8 +2,8 @@
 import type { EditorState, Extension, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { PassageEdge, PassageWords, UnsentComment } from '../../../src/api/notes/unsent.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { criticMarksIn, newThreadId, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { readRewording } from '../../../src/text/suggestions.ts';
 import { findByLines, isSameLine, wordsAround, type DraftPassage } from './moved-passage.ts';
 import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
@@ -115,7 +115,7 @@ export function findAmongMarks(
 }
 
 /** The text around a passage stays behind when its line is moved, so `byEdges` may be whatever has taken its place. */
-function findMoved(doc: Text, byEdges: SourceRange, words: PassageWords): DraftPassage {
+function findMoved(doc: Text, byEdges: TextRange, words: PassageWords): DraftPassage {
   const moved = isSameLine(doc, byEdges, words) ? null : findByLines(doc, words);
   if (moved !== null) return moved;
   const { before, text, after } = wordsAround(doc, byEdges);
@@ -129,7 +129,7 @@ function findMoved(doc: Text, byEdges: SourceRange, words: PassageWords): DraftP
  * Locates each end independently, so `costs [800] a day` becomes `costs [950] a day`. If the ends are inconsistent, the
  * passage is gone, and the result is an empty range at the better-matching end.
  */
-function findPassage(doc: Text, passage: UnsentComment['passage']): SourceRange {
+function findPassage(doc: Text, passage: UnsentComment['passage']): TextRange {
   const [start, end] = [findEdge(doc, passage.start), findEdge(doc, passage.end)];
   const length = end.position - start.position;
   if (length >= 0 && length <= 2 * passage.length + contextLength) return { from: start.position, to: end.position };

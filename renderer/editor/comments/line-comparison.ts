@@ -1,6 +1,6 @@
 /** Splits a diff's removed text for display, into inline words and whole lines above or below an editor line. */
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { ReadableLine, ReadableText, StyledRun } from '../../../src/markdown/readable-text.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 export interface RemovedLine extends Pick<ReadableLine, 'marker' | 'column' | 'depth' | 'heading'> {
   readonly runs: readonly StyledRun[];
@@ -13,11 +13,11 @@ export type RemovedText =
   | { readonly type: 'lines'; readonly lines: readonly RemovedLine[]; readonly side: -1 | 1 };
 
 /** `other` consists of whole lines, and the range is the part of it that the editor lacks. */
-export function findRemovedTexts(other: ReadableText, { from: start, to: end }: SourceRange): RemovedText[] {
+export function findRemovedTexts(other: ReadableText, { from: start, to: end }: TextRange): RemovedText[] {
   const touched = other.lines.filter(({ from, to }) => from <= end && start <= to);
   const [first, last] = [touched[0], touched.at(-1)];
   if (first === undefined || last === undefined || start === end) return [];
-  const words = (range: SourceRange): RemovedText[] => {
+  const words = (range: TextRange): RemovedText[] => {
     const runs = other.runsOf(range);
     return runs.length === 0 ? [] : [{ type: 'words', runs }];
   };

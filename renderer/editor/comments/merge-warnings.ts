@@ -1,10 +1,10 @@
 /** The open note's merge warnings. They aren't stored in the text, so the member supplies them. */
 import { StateEffect, StateField } from '@codemirror/state';
 import type { DoubtLine } from '../../../src/api/contract.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /** A merge warning, with its range in the editor. */
-export interface WarningCard extends SourceRange {
+export interface WarningCard extends TextRange {
   /** Never collides with a thread's key. */
   readonly key: string;
   readonly warning: DoubtLine;

@@ -1,10 +1,10 @@
 /** Keeps an unsent comment with its passage while that is moved, cut and pasted. */
 import type { Text, Transaction } from '@codemirror/state';
 import type { PassageWords } from '../../../src/api/notes/unsent.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
-export interface DraftPassage extends SourceRange {
+export interface DraftPassage extends TextRange {
   /** Set while the passage is deleted, and its range is empty. */
   readonly cut?: CutPassage | undefined;
 }
@@ -52,7 +52,7 @@ export function passageAfter(passage: DraftPassage, transaction: Transaction): D
   return findWritten(deleted, transaction, length) ?? { from: mapped.from, to: mapped.from, cut };
 }
 
-export function wordsAround(doc: Text, { from, to }: SourceRange): PassageWords {
+export function wordsAround(doc: Text, { from, to }: TextRange): PassageWords {
   return {
     before: doc.sliceString(doc.lineAt(from).from, from),
     text: doc.sliceString(from, to),
@@ -61,13 +61,13 @@ export function wordsAround(doc: Text, { from, to }: SourceRange): PassageWords 
 }
 
 /** Finds a passage by its whole lines, unless the text has none or several of those. */
-export function findByLines(doc: Text, words: PassageWords): SourceRange | null {
+export function findByLines(doc: Text, words: PassageWords): TextRange | null {
   const [only, other] = occurrences(words, doc.toString(), 0).filter(({ passage }) => fillsLines(doc, passage, words));
   return other === undefined ? (only?.passage ?? null) : null;
 }
 
 /** Whether the line around a range is still the one from which these words came. A list marker alone proves nothing. */
-export function isSameLine(doc: Text, range: SourceRange, { before, after }: PassageWords): boolean {
+export function isSameLine(doc: Text, range: TextRange, { before, after }: PassageWords): boolean {
   const around = wordsAround(doc, range);
   const plain = (start: string, end: string): string =>
     withoutCriticMarks(withoutMarker(start) + end).replace(/\s/g, '');
@@ -75,7 +75,7 @@ export function isSameLine(doc: Text, range: SourceRange, { before, after }: Pas
 }
 
 /** Whether the lines around a range have nothing but these words. */
-function fillsLines(doc: Text, range: SourceRange, words: PassageWords): boolean {
+function fillsLines(doc: Text, range: TextRange, words: PassageWords): boolean {
   const { before, after } = wordsAround(doc, range);
   return withoutMarker(before) === withoutMarker(words.before) && after.trim() === words.after.trim();
 }
@@ -84,12 +84,12 @@ function fillsLines(doc: Text, range: SourceRange, words: PassageWords): boolean
  * Finds the words where a change has written them. Text that was there before is another passage, however similar, and so
  * is a part of a line in an insertion that is much longer than the cut.
  */
-function findWritten(words: PassageWords, { changes, newDoc }: Transaction, cutLength = 0): SourceRange | null {
+function findWritten(words: PassageWords, { changes, newDoc }: Transaction, cutLength = 0): TextRange | null {
   const reach = joined(words).length;
-  let found: SourceRange | null = null;
+  let found: TextRange | null = null;
   changes.iterChangedRanges((_fromA, _toA, from, to) => {
     const start = Math.max(0, from - reach);
-    const isWritten = (whole: SourceRange): boolean =>
+    const isWritten = (whole: TextRange): boolean =>
       Math.min(to, whole.to) - Math.max(from, whole.from) >= Math.min(2, whole.to - whole.from);
     const candidates = from === to ? [] : occurrences(words, newDoc.sliceString(start, to + reach), start);
     const mayBePaste = to - from <= 2 * Math.max(reach, cutLength);
@@ -104,7 +104,7 @@ function occurrences(
   words: PassageWords,
   text: string,
   offset: number,
-): { whole: SourceRange; passage: SourceRange }[] {
+): { whole: TextRange; passage: TextRange }[] {
   const before = withoutMarker(words.before);
   const wanted = before + words.text + words.after.trimEnd();
   const found = [];

@@ -1,6 +1,6 @@
 /** Open questions are what a merge leaves for people to decide: merge warnings and conflicts. */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { warningsField, type WarningCard } from './merge-warnings.ts';
 import { conflictsField, type ConflictCard } from './conflicts.ts';
 
@@ -11,7 +11,7 @@ export function questionsOf(state: EditorState): QuestionCard[] {
 }
 
 /** Returns the first question whose text touches a range. */
-export function questionAt(state: EditorState, { from, to }: SourceRange): QuestionCard | undefined {
+export function questionAt(state: EditorState, { from, to }: TextRange): QuestionCard | undefined {
   const touches = (start: number, end: number): boolean => start <= to && from <= end;
   return questionsOf(state).find((card) =>
     'warning' in card

@@ -2,8 +2,8 @@ import type { EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { ClosedThreadLine } from '../../../src/api/contract.ts';
 import type { PassageEdge } from '../../../src/api/notes/unsent.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { readComment } from '../../../src/notes/text/critic-marks.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { commentTransaction, newThread, resolveThread, activateCard } from './commands.ts';
 import { contextLength, findAmongMarks } from './kept-drafts.ts';
 import { cardsOf, threadsIn } from './threads.ts';
@@ -27,7 +27,7 @@ export function reopenThread(view: EditorView, closed: ClosedThreadLine): void {
   if (card !== undefined) activateCard(view, card, false);
 }
 
-function findClosedPassage(state: EditorState, { passage, prefix, suffix, line }: ClosedThreadLine): SourceRange {
+function findClosedPassage(state: EditorState, { passage, prefix, suffix, line }: ClosedThreadLine): TextRange {
   const edge = (before: string, after: string): PassageEdge => ({
     before: before.slice(-contextLength),
     after: after.slice(0, contextLength),

@@ -3,7 +3,7 @@ import { syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Text, Transaction } from '@codemirror/state';
 import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/text/comment-threads.ts';
 import { mayHaveCriticMarks, withoutCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
 import { SuggestionReadings } from '../../../src/text/suggestion-readings.ts';
@@ -133,7 +133,7 @@ export const activeField = StateField.define<string | null>({
 });
 
 /** A thread or a draft, as the window shows it. The range is its passage. */
-export interface CommentCard extends SourceRange {
+export interface CommentCard extends TextRange {
   readonly key: string;
   readonly comments: readonly NoteComment[];
   readonly draft: string;

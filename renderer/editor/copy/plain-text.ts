@@ -7,12 +7,12 @@ import { showsProperties } from '../../../src/markdown/exported-parts.ts';
 import { footnoteNumberOf } from '../../../src/markdown/footnote-numbers.ts';
 import { hiddenMarksOf, type HiddenMark } from '../../../src/markdown/hidden-marks.ts';
 import { nameOf } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { closest, contains, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { overlaps, type SelectedPart } from './selected-part.ts';
 
-const replaced = ({ from, to }: SourceRange, shown = ''): HiddenMark => ({ from, to, shown });
+const replaced = ({ from, to }: TextRange, shown = ''): HiddenMark => ({ from, to, shown });
 
 export function plainTextOf(part: SelectedPart): string {
   const { note, range, content } = part;
@@ -138,7 +138,7 @@ function addressAfter(link: SyntaxNode, part: SelectedPart): HiddenMark[] {
 /** Hides the fences and indentation around the code of a block. The comments in a diagram are remarks. */
 function aroundCode(block: SyntaxNode, part: SelectedPart): HiddenMark[] {
   const { note } = part;
-  const matches = (range: SourceRange, pattern: RegExp): HiddenMark[] =>
+  const matches = (range: TextRange, pattern: RegExp): HiddenMark[] =>
     Array.from(note.textOf(range).matchAll(pattern), ({ 0: { length }, index }) =>
       replaced({ from: range.from + index, to: range.from + index + length }),
     );
@@ -155,7 +155,7 @@ function aroundCode(block: SyntaxNode, part: SelectedPart): HiddenMark[] {
 /** Separates cells with tabs, as a spreadsheet does. */
 function betweenCells(row: SyntaxNode, { range }: SelectedPart): HiddenMark[] {
   const cells = row.getChildren('TableCell');
-  const isSelected = (cell?: SourceRange): boolean =>
+  const isSelected = (cell?: TextRange): boolean =>
     cell !== undefined && (overlaps(cell, range) || contains(range, cell));
   return [undefined, ...cells].map((cell, index) => {
     const next = cells[index];

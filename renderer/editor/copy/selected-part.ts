@@ -4,27 +4,28 @@ import type { SyntaxNode } from '@lezer/common';
 import { isGeneratedId, usedDefinitionsOf } from '../../../src/markdown/exported-parts.ts';
 import type { RenderedPart, Inclusion } from '../../../src/markdown/html.ts';
 import { imageNodes, isOneOf, itemsAndQuotes, kindOf, nameOf } from '../../../src/markdown/node-kinds.ts';
-import { linkTextOf, ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { linkTextOf, ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
 
-export const overlaps = (a: SourceRange, b: SourceRange): boolean => a.from < b.to && b.from < a.to;
+export const overlaps = (a: TextRange, b: TextRange): boolean => a.from < b.to && b.from < a.to;
 
 /** A passage within its parsed note, which decides its numbers, its styles and where its links lead. */
 export class SelectedPart implements RenderedPart {
   readonly state: EditorState;
   readonly note: ParsedNote;
-  readonly range: SourceRange;
+  readonly range: TextRange;
   /** The range without the whitespace at its ends. */
-  readonly content: SourceRange;
-  readonly scope: SourceRange;
+  readonly content: TextRange;
+  readonly scope: TextRange;
   /** The nodes that touch the passage's lines, outer ones first. */
   readonly nodes: readonly SyntaxNode[];
-  readonly cuts: readonly SourceRange[];
+  readonly cuts: readonly TextRange[];
   #usedDefinitions: ReadonlySet<number> | undefined;
 
-  constructor(state: EditorState, note: ParsedNote, range: SourceRange) {
+  constructor(state: EditorState, note: ParsedNote, range: TextRange) {
     this.state = state;
     this.note = note;
     this.range = range;
@@ -58,12 +59,12 @@ export class SelectedPart implements RenderedPart {
   }
 
   /** Whether the passage lies within a node. Text that a copy normally omits is kept if nothing else is selected. */
-  isWithin(node: SourceRange): boolean {
+  isWithin(node: TextRange): boolean {
     return contains(node, this.content);
   }
 
   /** Returns the passage's lines that a node touches. */
-  linesOf({ from, to }: SourceRange): Line[] {
+  linesOf({ from, to }: TextRange): Line[] {
     const { doc } = this.state;
     const first = Math.max(from, doc.lineAt(this.range.from).from);
     const last = Math.min(to, doc.lineAt(this.range.to).to);
@@ -104,7 +105,7 @@ export class SelectedPart implements RenderedPart {
   }
 
   /** The quote marks and spaces that only keep a line in its item, quote or footnote. */
-  #indentation(): SourceRange[] {
+  #indentation(): TextRange[] {
     const quotesByLine = new Map<number, number>();
     for (const node of this.nodes) {
       if (isOneOf(node.name, [...itemsAndQuotes, 'FootnoteDefinition']))
@@ -122,7 +123,7 @@ export class SelectedPart implements RenderedPart {
   }
 
   /** Remarks and generated block IDs, each with the space that it would leave behind. */
-  #privateParts(): SourceRange[] {
+  #privateParts(): TextRange[] {
     const { note } = this;
     const isPrivate = (node: SyntaxNode): boolean =>
       node.name === 'Comment' || (node.name === 'BlockId' && isGeneratedId(note.textOf(node)));
@@ -138,7 +139,7 @@ export class SelectedPart implements RenderedPart {
 }
 
 /** Like the copied Markdown, several lines include the marks of the first one, but not those of a last one without text. */
-function copiedRangeOf(state: EditorState): SourceRange {
+function copiedRangeOf(state: EditorState): TextRange {
   const { from, to, empty } = state.selection.main;
   const first = lineMarksAt(state, from);
   const last = lineMarksAt(state, to);

@@ -4,7 +4,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import { writtenDatesIn, type WrittenDate } from '../../../src/markdown/agenda/written-dates.ts';
 import { allows } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { delayedMarks } from '../preview/delayed-marks.ts';
@@ -40,7 +40,7 @@ export function isInTask(state: EditorState, position: number): boolean {
 const restOfSignature = /^ \d\d:\d\d\*\*/;
 
 /** A date in a link's label is left out, because a click there opens the link. */
-function datesWithin(state: EditorState, range: SourceRange): WrittenDate[] {
+function datesWithin(state: EditorState, range: TextRange): WrittenDate[] {
   return writtenDatesIn(state.sliceDoc(range.from, range.to))
     .map((date) => ({ ...date, from: range.from + date.from, to: range.from + date.to }))
     .filter(({ from, isIso }) => isIso || isInTask(state, from))

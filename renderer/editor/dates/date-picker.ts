@@ -2,15 +2,15 @@
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
 import { dayAt, type Day } from '../../../src/api/shared/calendar.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /** `current` is the date in `range`, or null if the user is typing a new one there. */
-export function pickDate(view: EditorView, range: SourceRange, current: Day | null): void {
+export function pickDate(view: EditorView, range: TextRange, current: Day | null): void {
   view.plugin(datePicker)?.open(range, current).catch(reportError);
 }
 
 /** Adds a space on either side where the date would otherwise run into its neighbour, and stop counting as one. */
-export function insertDate(view: EditorView, range: SourceRange, day: Day): void {
+export function insertDate(view: EditorView, range: TextRange, day: Day): void {
   const { state } = view;
   const before = /[\w/=.#-]/.test(state.sliceDoc(Math.max(0, range.from - 1), range.from)) ? ' ' : '';
   const following = state.sliceDoc(range.to, state.doc.lineAt(range.to).to);
@@ -19,7 +19,7 @@ export function insertDate(view: EditorView, range: SourceRange, day: Day): void
 }
 
 /** A cursor further along the line stays where it is, because the user is still typing there. */
-function replace(view: EditorView, { from, to }: SourceRange, insert: string): void {
+function replace(view: EditorView, { from, to }: TextRange, insert: string): void {
   const beyond = Math.max(0, view.state.selection.main.head - to);
   const isNear = view.state.doc.lineAt(to).to >= to + beyond;
   const selection = { anchor: from + insert.length + (isNear ? beyond : 0) };
@@ -28,13 +28,13 @@ function replace(view: EditorView, { from, to }: SourceRange, insert: string): v
 
 class DatePicker {
   readonly #view: EditorView;
-  #open: { range: SourceRange; readonly text: string; calendar?: Record<string, unknown> } | null = null;
+  #open: { range: TextRange; readonly text: string; calendar?: Record<string, unknown> } | null = null;
 
   constructor(view: EditorView) {
     this.#view = view;
   }
 
-  async open(range: SourceRange, current: Day | null): Promise<void> {
+  async open(range: TextRange, current: Day | null): Promise<void> {
     this.destroy();
     const view = this.#view;
     this.#open = { range, text: view.state.sliceDoc(range.from, range.to) };

@@ -3,7 +3,6 @@ import type { SearchQuery } from '@codemirror/search';
 import { Text } from '@codemirror/state';
 import type { EditorState } from '@codemirror/state';
 import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { editableRangesOf, frameAt } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
@@ -11,17 +10,18 @@ import { contains, isParsed, nodeAround } from '../../../src/markdown/typing/nod
 import { commentMarksOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { cellsOf } from '../../../src/markdown/typing/table-cells.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 
 /** A match. Its range refers to the source, and includes any hidden marks within it. */
-export interface FindMatch extends SourceRange {
+export interface FindMatch extends TextRange {
   /** The matched text as rendered, followed by any capture groups. */
   readonly match: readonly [string, ...(string | undefined)[]];
   /** False if the match covers only part of a character, such as the `e` of `é`. */
   readonly isExact: boolean;
   /** Maps part of the match to source ranges, split at any hidden marks. */
-  piecesOf(from?: number, to?: number): SourceRange[];
+  piecesOf(from?: number, to?: number): TextRange[];
 }
 
 export interface MatchCount {
@@ -56,14 +56,14 @@ export function findMatches(state: EditorState, query: SearchQuery, from = 0): G
 const nearLength = 2_048;
 
 /** Returns the matches that touch a range. Unlike `findMatches`, this is fast enough to run on every keystroke. */
-export function findMatchesNear(state: EditorState, query: SearchQuery, range: SourceRange): FindMatch[] {
+export function findMatchesNear(state: EditorState, query: SearchQuery, range: TextRange): FindMatch[] {
   const from = Math.max(0, (Math.floor(range.from / nearLength) - 1) * nearLength);
   const to = Math.min(parsedNoteOf(state).tree.length, (Math.ceil(range.to / nearLength) + 1) * nearLength);
   return from < to ? [...hitsIn(state, { from, to }, query, from, range)] : [];
 }
 
 /** Returns the shown text of a range within one block. */
-export function visibleTextIn(state: EditorState, { from, to }: SourceRange): string {
+export function visibleTextIn(state: EditorState, { from, to }: TextRange): string {
   const { topNode } = parsedNoteOf(state).tree;
   const { shown } = searchedText(state, topNode.childAfter(from) ?? topNode);
   return shown.text.slice(shown.positionOf(from), shown.positionOf(to));
@@ -87,7 +87,7 @@ const searchedTexts = new WeakMap<Text, Map<string, SearchedText>>();
 /** Footnote labels are excluded, because they must keep matching their references. */
 const omitted: NodeNames = ['FootnoteLabel'];
 
-function searchedText(state: EditorState, range: SourceRange): SearchedText {
+function searchedText(state: EditorState, range: TextRange): SearchedText {
   const known = searchedTexts.get(state.doc) ?? new Map<string, SearchedText>();
   searchedTexts.set(state.doc, known);
   const key = `${range.from} ${range.to}`;
@@ -109,7 +109,7 @@ const plainLine = /^(?:[-+*>] )?\p{L}|^>?$/u;
  *     '‸1. a⏎   - b' Pattern:"^\w" ReplaceAll:"c" → '‸1. c⏎   - c'
  *     '‸[^1]: a⏎⏎    b' Pattern:".+" ReplaceAll:"c" → '‸[^1]: c⏎⏎    c'
  */
-function lineMarksIn(state: EditorState, range: SourceRange): SourceRange[] {
+function lineMarksIn(state: EditorState, range: TextRange): TextRange[] {
   return linesBetween(state, range.from, range.to).flatMap(({ from, text }) => {
     if (plainLine.test(text)) return [];
     const { heading, textFrom } = lineMarksAt(state, from);
@@ -121,7 +121,7 @@ function lineMarksIn(state: EditorState, range: SourceRange): SourceRange[] {
 /** Yields the matches in `range` from `start` on, if they touch `wanted`. */
 function* hitsIn(
   state: EditorState,
-  range: SourceRange,
+  range: TextRange,
   query: SearchQuery,
   start: number,
   wanted = range,
@@ -132,10 +132,10 @@ function* hitsIn(
   const last = shown.positionOf(wanted.to);
   const cursor = query.getCursor(text, Math.min(text.length, shown.positionOf(start)));
   for (let next = cursor.next(); next.done !== true; next = cursor.next()) {
-    const found: SourceRange & { readonly precise?: boolean; readonly match?: readonly string[] } = next.value;
+    const found: TextRange & { readonly precise?: boolean; readonly match?: readonly string[] } = next.value;
     if (found.from > last) return;
     if (found.to < first) continue;
-    const piecesOf = (from = 0, to = found.to - found.from): SourceRange[] =>
+    const piecesOf = (from = 0, to = found.to - found.from): TextRange[] =>
       piecesIn(shown, { from: found.from + from, to: found.from + to });
     const pieces = piecesOf();
     if (!pieces.every((piece) => isWritten(state, piece)) || pieces.every((piece) => isPadding(state, piece))) continue;
@@ -149,7 +149,7 @@ function* hitsIn(
   }
 }
 
-function piecesIn(shown: VisibleText, { from, to }: SourceRange): SourceRange[] {
+function piecesIn(shown: VisibleText, { from, to }: TextRange): TextRange[] {
   const whole = shown.sourceOf(from, to);
   if (from === to) return [{ from: whole.from, to: whole.from }];
   if (whole.to - whole.from === to - from) return [whole];
@@ -189,7 +189,7 @@ function isInRemarkMark(state: EditorState, position: number): boolean {
  *     '‸|a|⏎|-|⏎|b|' Pattern:"$" ReplaceAll:"." → '‸|a.|⏎|-|⏎|b.|'
  *     '‸a⏎```⏎b⏎```' Pattern:"$" ReplaceAll:";" → '‸a;⏎```⏎b;⏎```'
  */
-function isPadding(state: EditorState, range: SourceRange): boolean {
+function isPadding(state: EditorState, range: TextRange): boolean {
   const { from, to } = range;
   if (/[^ \t]/.test(state.sliceDoc(from, to))) return false;
   const [line, frame] = [state.doc.lineAt(from), frameAt(state, from)];
@@ -199,7 +199,7 @@ function isPadding(state: EditorState, range: SourceRange): boolean {
 }
 
 /** Returns false for `signs`, attachment URLs, and parts of remarks' marks and of formula commands such as `\alpha`. */
-function isWritten(state: EditorState, { from, to }: SourceRange): boolean {
+function isWritten(state: EditorState, { from, to }: TextRange): boolean {
   if (isInRemarkMark(state, from) || isInRemarkMark(state, to)) return false;
   if (from === to) return true;
   const sign = nodeAround(state, from, 1, signs) ?? nodeAround(state, to, -1, signs);

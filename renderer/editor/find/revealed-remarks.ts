@@ -1,9 +1,9 @@
 /** New marks can pair up with those of a remark, or turn it into code, in a part of the note that nobody is looking at. */
 import type { SearchQuery } from '@codemirror/search';
 import type { ChangeSet, EditorState, Text } from '@codemirror/state';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { mayHaveRemarkLine, mayHaveRemarks } from '../../../src/markdown/remarks.ts';
 import { subtractRanges } from '../../../src/markdown/typing/nodes.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { firstIndex, IndexedChanges } from '../../../src/text/indexed-changes.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 
@@ -13,7 +13,7 @@ export function revealsRemark(state: EditorState, query: SearchQuery, changes: C
   const { state: after } = state.update({ changes, filter: false });
   const [moves, hidden] = [IndexedChanges.of(changes, false), remarksIn(after)];
   // Searching for opening marks and leaving none is how to turn many remarks into ordinary text.
-  const isUnmarkedOnPurpose = ({ from, to }: SourceRange): boolean =>
+  const isUnmarkedOnPurpose = ({ from, to }: TextRange): boolean =>
     mayHaveRemarks(query.search) && !mayHaveRemarks(after.sliceDoc(moves.mapPos(from, -1), moves.mapPos(to, 1)));
   return remarksIn(state).some((remark) => {
     if (isUnmarkedOnPurpose(remark)) return false;
@@ -28,8 +28,8 @@ export function revealsRemark(state: EditorState, query: SearchQuery, changes: C
   });
 }
 
-function remarksIn(state: EditorState): SourceRange[] {
-  const remarks: SourceRange[] = [];
+function remarksIn(state: EditorState): TextRange[] {
+  const remarks: TextRange[] = [];
   fullSyntaxTree(state).iterate({
     enter: ({ name, from, to }) => void (name === 'Comment' && remarks.push({ from, to })),
   });
@@ -37,7 +37,7 @@ function remarksIn(state: EditorState): SourceRange[] {
 }
 
 /** Returns where the text between a remark's marks ends up. A match can contain a whole remark, and `$&` puts it back. */
-function textAfter(remark: SourceRange, before: Text, after: Text, moves: IndexedChanges): SourceRange {
+function textAfter(remark: TextRange, before: Text, after: Text, moves: IndexedChanges): TextRange {
   const source = before.sliceString(remark.from, remark.to);
   const [open, close] = source.startsWith('%') ? ['%%', '%%'] : ['<!--', '-->'];
   const around = moves.touching(remark.from, remark.to).find(({ from, to }) => from <= remark.from && remark.to <= to);

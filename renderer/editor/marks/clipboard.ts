@@ -1,12 +1,12 @@
 /** See `keep-marks.ts` for the terminology and the notation of the examples. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { clamp, contains, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import { marksOf, pairsAround, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { copiedCells } from './copied-cells.ts';
 
 /**
@@ -21,7 +21,7 @@ export function copiedText(state: EditorState): string {
   return copiedCells(state, main, (range) => copiedRange(state, range)) ?? copiedRange(state, main);
 }
 
-function copiedRange(state: EditorState, range: SourceRange): string {
+function copiedRange(state: EditorState, range: TextRange): string {
   const [first, last] = [lineMarksAt(state, range.from), lineMarksAt(state, range.to)];
   const copiesLineMarks = first.line.from < last.line.from && frameAt(state, range.from) === null;
   let from = copiesLineMarks && range.from <= first.textFrom ? first.line.from : range.from;
@@ -34,7 +34,7 @@ function copiedRange(state: EditorState, range: SourceRange): string {
   for (const pair of opened) from = clamp(from, textOf(pair));
   for (const pair of closed) to = clamp(to, textOf(pair));
   const rewrite = new Rewrite(state, [...opened, ...closed]);
-  const marks = (pairs: Pair[], side: 0 | 1): SourceRange[] => pairs.map((pair) => marksOf(pair)[side]);
+  const marks = (pairs: Pair[], side: 0 | 1): TextRange[] => pairs.map((pair) => marksOf(pair)[side]);
   rewrite.change([
     subtractRanges({ from: 0, to: from }, marks(opened, 0)),
     subtractRanges({ from: to, to: state.doc.length }, marks(closed, 1)),

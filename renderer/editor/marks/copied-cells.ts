@@ -1,11 +1,11 @@
 /** See `keep-marks.ts` for the notation of the examples. */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
 import { cellAt, cellsOf, type Cell, type CellLocation } from '../../../src/markdown/typing/table-cells.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /** Returns part of the note as standalone Markdown. */
-type Copy = (range: SourceRange) => string;
+type Copy = (range: TextRange) => string;
 
 /**
  * Copies a selection that starts or ends in a table, turning its cells into a complete table. The first selected row becomes
@@ -19,7 +19,7 @@ type Copy = (range: SourceRange) => string;
  *     '|‸a|‸b|⏎|-|-|' Copy Mod-a Paste → 'a‸'
  *     '|‸a‸|b|⏎|-|-|' Copy Mod-a Paste → 'a‸'
  */
-export function copiedCells(state: EditorState, range: SourceRange, copy: Copy): string | null {
+export function copiedCells(state: EditorState, range: TextRange, copy: Copy): string | null {
   const cutAt = (position: number): CellLocation | null => {
     const place = cellAt(state, position);
     return place === null || contains(range, place.table) ? null : place;
@@ -36,7 +36,7 @@ export function copiedCells(state: EditorState, range: SourceRange, copy: Copy):
   return tableAt(first) + (between.from < between.to ? copy(between) : '') + tableAt(last);
 }
 
-function tableOfCells(state: EditorState, { table, rows }: CellLocation, range: SourceRange, copy: Copy): string {
+function tableOfCells(state: EditorState, { table, rows }: CellLocation, range: TextRange, copy: Copy): string {
   const isSelected = (cell: Cell): boolean => contains(range, cell) || (cell.from < range.to && range.from < cell.to);
   const selectedRows = rows.filter((cells) => cells.some(isSelected));
   const widest = selectedRows.reduce((most, { length }) => Math.max(most, length), 0);

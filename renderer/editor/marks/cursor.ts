@@ -4,20 +4,20 @@ import { EditorSelection, EditorState, Transaction } from '@codemirror/state';
 import type { Extension, Line, SelectionRange } from '@codemirror/state';
 import { Direction } from '@codemirror/view';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { frameAt, editableRangesOf } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { clamp } from '../../../src/markdown/typing/nodes.ts';
 import { cellsOf } from '../../../src/markdown/typing/table-cells.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { foldAfter, foldContaining, visiblePosition } from './folds.ts';
 
 /**
  * Returns the valid cursor ranges in a line. They include a heading's `#` marks, which are visible and editable at the
  * cursor.
  */
-function placesIn(state: EditorState, line: Line): SourceRange[] {
+function placesIn(state: EditorState, line: Line): TextRange[] {
   const frame = frameAt(state, line.from);
   if (frame?.name === 'Table') return editableRangesOf(state, frame, line);
   const { textFrom, heading } = lineMarksAt(state, line.from);
@@ -133,7 +133,7 @@ function edgeOf(state: EditorState, line: Line, direction: 1 | -1): number | und
 }
 
 /** Returns the cell at a position or the text after the line's marks, or null if the line has no marks. */
-function textAt(state: EditorState, position: number): (SourceRange & { readonly isCell: boolean }) | null {
+function textAt(state: EditorState, position: number): (TextRange & { readonly isCell: boolean }) | null {
   const { line, textFrom } = lineMarksAt(state, position);
   const cells = frameAt(state, position)?.name === 'Table' ? cellsOf(state, line) : [];
   const cell = cells.find(({ between }) => position <= between.to) ?? cells.at(-1);

@@ -1,15 +1,15 @@
 /** Applies the typing rules to dropped text. */
 import { EditorState, Prec } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction } from '@codemirror/state';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { isEvent } from '../../../src/markdown/typing/key-edit.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { visiblePosition } from './folds.ts';
 
 interface Drop {
   readonly at: number;
   readonly text: string;
   /** The text that was dragged away. */
-  readonly source: SourceRange | null;
+  readonly source: TextRange | null;
 }
 
 /** The typing rules handle one range at a time, so a move is split into a deletion and a drop. */
@@ -42,7 +42,7 @@ const beforeFolds = EditorState.transactionFilter.of((transaction) => {
 });
 
 function dropOf({ changes }: Transaction): Drop | null {
-  let source: SourceRange | null = null;
+  let source: TextRange | null = null;
   const insertions: Omit<Drop, 'source'>[] = [];
   changes.iterChanges((from, to, _from, _to, inserted) => {
     if (from < to) source = { from, to };

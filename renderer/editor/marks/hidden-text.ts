@@ -20,17 +20,18 @@ import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
 import { diagramSourceOf } from '../../../src/markdown/diagrams.ts';
 import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
 import { urlNodeOf, linkTextOf } from '../../../src/markdown/parsed-note.ts';
-import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { typingState } from '../../../src/markdown/typing/typing-state.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { foldsTouching } from './folds.ts';
 
-export interface HiddenText extends SourceRange {
+export interface HiddenText extends TextRange {
   readonly kind: 'fold' | 'address' | 'drawing' | 'file' | 'comment';
   /** The link or the drawing that the text belongs to. */
-  readonly owner: SourceRange;
+  readonly owner: TextRange;
 }
 
 /** Returns the hidden ranges, other than folds, that strictly contain `position`. */
@@ -90,7 +91,7 @@ export const protectHiddenText: Extension = Prec.highest(
 );
 
 /** Returns a fold's new start if the transaction moved it along with its first line, or null otherwise. */
-export function movedFoldStart({ startState, changes }: Transaction, fold: SourceRange): number | null {
+export function movedFoldStart({ startState, changes }: Transaction, fold: TextRange): number | null {
   const line = startState.doc.lineAt(fold.from);
   const { textFrom } = lineMarksAt(startState, line.from);
   const moved = startState.sliceDoc(textFrom, fold.to).trimEnd();
@@ -100,7 +101,7 @@ export function movedFoldStart({ startState, changes }: Transaction, fold: Sourc
   return target === undefined ? null : target.newFrom + target.text.indexOf(moved) + fold.from - textFrom;
 }
 
-interface TextReplacement extends SourceRange {
+interface TextReplacement extends TextRange {
   readonly text: string;
   readonly newFrom: number;
 }
@@ -127,7 +128,7 @@ function harmedTexts(transaction: Transaction): HiddenText[] {
  * Insertions are harmless, and open the fold. Deleting the line break after a fold counts, as it would hide the next
  * line.
  */
-function removesFromFold(transaction: Transaction, edit: TextReplacement, fold: SourceRange): boolean {
+function removesFromFold(transaction: Transaction, edit: TextReplacement, fold: TextRange): boolean {
   if (edit.from === edit.to || edit.to <= fold.from) return false;
   // The find bar's count includes matches in folds, so the user knows about them.
   if (transaction.isUserEvent(replacementEvent)) return false;
@@ -143,7 +144,7 @@ function isLayout(state: EditorState, { from, to, text }: TextReplacement): bool
 }
 
 function hiddenTextOf(node: SyntaxNode, note: ParsedNote): HiddenText | null {
-  const hidden = (kind: HiddenText['kind'], { from, to }: SourceRange): HiddenText => ({ kind, from, to, owner: node });
+  const hidden = (kind: HiddenText['kind'], { from, to }: TextRange): HiddenText => ({ kind, from, to, owner: node });
   switch (node.name) {
     case 'PassageMark':
     case 'CriticComment':

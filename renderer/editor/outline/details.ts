@@ -1,12 +1,12 @@
 import type { Line, Text } from '@codemirror/state';
 import type { Tree } from '@lezer/common';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /**
  * Returns the range from a `<summary>` line to its `</details>`, or null if this line doesn't end in a summary or the
  * section is unclosed.
  */
-export function detailsBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
+export function detailsBelow(tree: Tree, doc: Text, line: Line): TextRange | null {
   const summary = tree.resolveInner(line.from + line.text.trimEnd().length, -1).parent;
   if (summary?.name !== 'Summary') return null;
   let depth = 1;

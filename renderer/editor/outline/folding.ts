@@ -3,9 +3,9 @@ import { codeFolding, foldedRanges, foldEffect, unfoldAll, unfoldEffect } from '
 import { EditorState, Prec, Transaction } from '@codemirror/state';
 import type { Extension, Line, StateCommand, StateEffect, TransactionSpec } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { foldAfter, foldsTouching } from '../marks/folds.ts';
 import { movedFoldStart, revealFold } from '../marks/hidden-text.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
@@ -50,7 +50,7 @@ export function toggleAllFolds(view: EditorView): void {
   view.dispatch(fold(state, filled), { scrollIntoView: true });
 }
 
-function fold(state: EditorState, ranges: readonly SourceRange[]): TransactionSpec {
+function fold(state: EditorState, ranges: readonly TextRange[]): TransactionSpec {
   const { main } = state.selection;
   const hiding = ranges.find(({ from, to }) => main.to > from && main.from <= to);
   return {
@@ -67,7 +67,7 @@ function openDisturbedFolds(transaction: Transaction): Pick<TransactionSpec, 'ef
   const { startState: state, changes } = transaction;
   if (foldedRanges(state).size === 0) return null;
   const { disturbed, continued } = changedFolds(transaction);
-  const mapped = ({ from, to }: SourceRange, side: 1 | -1): SourceRange => ({
+  const mapped = ({ from, to }: TextRange, side: 1 | -1): TextRange => ({
     from: changes.mapPos(from, 1),
     to: changes.mapPos(to, side),
   });
@@ -82,15 +82,15 @@ function openDisturbedFolds(transaction: Transaction): Pick<TransactionSpec, 'ef
   return { effects: [...opened.map((each) => unfoldEffect.of(each)), ...Array.from(distinct.values(), closing)] };
 }
 
-const closing = (range: SourceRange): StateEffect<SourceRange> => foldEffect.of(range);
+const closing = (range: TextRange): StateEffect<TextRange> => foldEffect.of(range);
 
 /** A fold is `continued` if a remote edit appended text to it, which would otherwise appear after its `…`. */
-function changedFolds(transaction: Transaction): Record<'disturbed' | 'continued', SourceRange[]> {
+function changedFolds(transaction: Transaction): Record<'disturbed' | 'continued', TextRange[]> {
   const { startState: state, changes } = transaction;
   const isRemote = transaction.annotation(Transaction.remote) === true;
   const isIndent = transaction.isUserEvent('input.indent');
-  const disturbed: SourceRange[] = [];
-  const continued: SourceRange[] = [];
+  const disturbed: TextRange[] = [];
+  const continued: TextRange[] = [];
   changes.iterChanges((start, end, _from, _to, inserted) => {
     const line = state.doc.lineAt(end);
     for (const range of foldsTouching(state, { from: start, to: line.to })) {
@@ -110,7 +110,7 @@ function changedFolds(transaction: Transaction): Record<'disturbed' | 'continued
  * Returns the folds that blocked a keystroke, and those that hide one end of a programmatic selection, such as a search
  * match.
  */
-function requestedFolds(transaction: Transaction): SourceRange[] {
+function requestedFolds(transaction: Transaction): TextRange[] {
   const { startState: state, effects, selection, docChanged } = transaction;
   const revealed = effects.flatMap((effect) =>
     effect.is(revealFold) ? (foldAfter(state, state.doc.line(effect.value)) ?? []) : [],
@@ -120,14 +120,14 @@ function requestedFolds(transaction: Transaction): SourceRange[] {
   return [...revealed, ...foldsTouching(state, main).filter((range) => hidesEndOf(range, main))];
 }
 
-const hidesEndOf = (range: SourceRange, selection: SourceRange): boolean =>
+const hidesEndOf = (range: TextRange, selection: TextRange): boolean =>
   selection.to > range.from && selection.from <= range.to && !contains(selection, range);
 
 /**
  * Returns a moved fold's new range, including any blank lines after a section, or null if the selection would end
  * inside it.
  */
-function movedFold(transaction: Transaction, range: SourceRange): SourceRange | null {
+function movedFold(transaction: Transaction, range: TextRange): TextRange | null {
   const { startState: state, newDoc: doc } = transaction;
   const from = movedFoldStart(transaction, range);
   if (from === null) return null;
@@ -139,4 +139,4 @@ function movedFold(transaction: Transaction, range: SourceRange): SourceRange | 
   return hidesEndOf(moved, transaction.newSelection.main) ? null : moved;
 }
 
-const foldsItem = (state: EditorState, { from }: SourceRange): boolean => lineMarksAt(state, from).marker !== '';
+const foldsItem = (state: EditorState, { from }: TextRange): boolean => lineMarksAt(state, from).marker !== '';

@@ -2,8 +2,8 @@
 import type { EditorState } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import { isOneOf, underlinedHeadings } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { clamp } from '../../../src/markdown/typing/nodes.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { foldAfter } from '../marks/folds.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
@@ -61,7 +61,7 @@ export const sectionKeys: readonly KeyBinding[] = [
 ];
 
 /** The whole lines from a heading to the next of `peers`, without the blank lines at their end. */
-function sectionOf({ doc }: EditorState, heading: Heading, peers: readonly Heading[]): SourceRange {
+function sectionOf({ doc }: EditorState, heading: Heading, peers: readonly Heading[]): TextRange {
   const next = peers[peers.indexOf(heading) + 1];
   let last = doc.lineAt(next === undefined ? doc.length : doc.lineAt(next.from).from - 1);
   while (last.text.trim() === '') last = doc.line(last.number - 1);

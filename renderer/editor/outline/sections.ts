@@ -2,7 +2,7 @@
 import type { Line, Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { kindOf } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { detailsBelow } from './details.ts';
 
 export interface Heading {
@@ -23,14 +23,14 @@ export function* headingsOf(tree: Tree, start = 0): Generator<Heading> {
 }
 
 /** Returns the foldable range under the heading, summary or item that starts on this line, or null if there is none. */
-export function foldableRangeBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
+export function foldableRangeBelow(tree: Tree, doc: Text, line: Line): TextRange | null {
   const range = sectionBelow(tree, doc, line) ??
     detailsBelow(tree, doc, line) ?? { from: line.to, to: itemAt(tree, line)?.to ?? line.to };
   return /\S/.test(doc.sliceString(range.from, Math.min(range.to, range.from + 1_000))) ? range : null;
 }
 
 /** Returns the innermost foldable range that contains a position or starts on its line. */
-export function foldableRangeAround(tree: Tree, doc: Text, position: number): SourceRange | null {
+export function foldableRangeAround(tree: Tree, doc: Text, position: number): TextRange | null {
   const line = doc.lineAt(position);
   const items = [];
   for (let node: SyntaxNode | null = tree.resolveInner(line.to, -1); node !== null; node = node.parent)
@@ -43,7 +43,7 @@ export function foldableRangeAround(tree: Tree, doc: Text, position: number): So
   return null;
 }
 
-function sectionBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
+function sectionBelow(tree: Tree, doc: Text, line: Line): TextRange | null {
   const headings = headingsOf(tree, line.from);
   const own = headings.next();
   if (own.done === true || own.value.from > line.to) return null;

@@ -3,7 +3,7 @@ import { ChangeSet, EditorState, StateEffect, Text } from '@codemirror/state';
 import type { Extension, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { kindOf } from '../../../src/markdown/node-kinds.ts';
-import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import {
   backslashAt,
   isDay,
@@ -16,6 +16,7 @@ import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInUnclosedProperties, isLiteralAt, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 import { parseCells, pasteCells } from './pasted-cells.ts';
 import { escapeWindowsPaths } from './windows-paths.ts';
@@ -83,11 +84,11 @@ const shellEscape = /^(?:\s\\\*[.\s]|[\s"]\\\$[A-Za-z{(]|["'^]\\\[|.\\\||.\\_\()
 
 /** Doubles all hidden backslashes if any of them shows that the text is no Markdown, as in `find -exec rm {} \;`. */
 function visibleBackslashes(note: ParsedNote): Protection[] {
-  const escapes: SourceRange[] = [];
+  const escapes: TextRange[] = [];
   note.visitTouching(note.tree.topNode, ({ name, from, to }) => {
     if (name === 'Escape' || name === 'HardBreak') escapes.push({ from, to });
   });
-  const isMarkdown = ({ from, to }: SourceRange): boolean =>
+  const isMarkdown = ({ from, to }: TextRange): boolean =>
     neededEscape.test(note.slice(from - 20, to).replace(/^.*\n/s, '')) &&
     !shellEscape.test(note.slice(from - 1, to + 1));
   return escapes.every(isMarkdown) ? [] : escapes.map(({ from }) => backslashAt(from));
@@ -117,8 +118,8 @@ export const protectInContext: Extension = EditorState.transactionFilter.of((tra
 });
 
 /** Returns the longest inserted range. Any others are marks that the typing rules have added. */
-function insertedRange({ changes }: Transaction): SourceRange | null {
-  const ranges: SourceRange[] = [];
+function insertedRange({ changes }: Transaction): TextRange | null {
+  const ranges: TextRange[] = [];
   changes.iterChangedRanges((_fromA, _toA, from, to) => ranges.push({ from, to }));
   return ranges.sort((one, other) => other.to - other.from - (one.to - one.from))[0] ?? null;
 }

@@ -2,10 +2,10 @@
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Extension, Range, Transaction } from '@codemirror/state';
 import { Decoration, ViewPlugin, type DecorationSet, type EditorView, type ViewUpdate } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /** Returns the marks within a range, in order. */
-type MarkFinder = (state: EditorState, range: SourceRange) => readonly Range<Decoration>[];
+type MarkFinder = (state: EditorState, range: TextRange) => readonly Range<Decoration>[];
 type TransactionTest = (transaction: Transaction) => boolean;
 
 /** `needsRescan` recognises the transactions that affect the marks without changing the text. */

@@ -4,7 +4,7 @@ import { StateEffect, type EditorState, type Extension, type Transaction } from 
 import { Decoration } from '@codemirror/view';
 import { hasMentionSign, type GroupNames, type PersonMention } from '../../../src/markdown/agenda/mentions.ts';
 import { allows } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { delayedMarks } from './delayed-marks.ts';
 import type { LinkTargets } from './note-links.ts';
 
@@ -22,7 +22,7 @@ export function mentionMarks(targets: Pick<LinkTargets, 'names'>): Extension {
 }
 
 /** Returns the mentions within a range of the note. */
-export function mentionsWithin(state: EditorState, range: SourceRange, names: GroupNames): PersonMention[] {
+export function mentionsWithin(state: EditorState, range: TextRange, names: GroupNames): PersonMention[] {
   const text = state.sliceDoc(range.from, range.to);
   if (!hasMentionSign(text)) return [];
   return names

@@ -2,10 +2,11 @@
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
 import { kindOf, permits } from '../../../src/markdown/node-kinds.ts';
-import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
-export interface WordOccurrence extends SourceRange {
+export interface WordOccurrence extends TextRange {
   readonly text: string;
 }
 
@@ -25,7 +26,7 @@ const wordsToJudgeLanguage = 8;
 /** Returns the unknown words within `range`, in the order of the text. */
 export function misspellingsIn(
   note: ParsedNote,
-  range: SourceRange,
+  range: TextRange,
   knows: (word: string) => boolean,
 ): WordOccurrence[] {
   const found: WordOccurrence[] = [];
@@ -41,8 +42,8 @@ export function misspellingsIn(
 }
 
 /** Returns the code, addresses and names that touch `range`. */
-export function uncheckedParts(note: ParsedNote, { from, to }: SourceRange): SourceRange[] {
-  const parts: SourceRange[] = [];
+export function uncheckedParts(note: ParsedNote, { from, to }: TextRange): TextRange[] {
+  const parts: TextRange[] = [];
   const enter = (node: SyntaxNodeRef): boolean => {
     const isFile = node.name === 'Link' && attachmentAt(note.destinationOf(node.node)?.address ?? '') !== null;
     const isKey = node.name === 'TaggedText' && /^<(?:kbd|code)/i.test(note.textOf(node));
@@ -54,7 +55,7 @@ export function uncheckedParts(note: ParsedNote, { from, to }: SourceRange): Sou
   return parts;
 }
 
-function wordsIn(block: SyntaxNode, note: ParsedNote, range: SourceRange): WordOccurrence[] {
+function wordsIn(block: SyntaxNode, note: ParsedNote, range: TextRange): WordOccurrence[] {
   // Pad the range, so that the words at its ends are complete.
   const from = Math.max(block.from, range.from - longestRun);
   const to = Math.min(block.to, range.to + longestRun);
@@ -73,4 +74,4 @@ function wordsIn(block: SyntaxNode, note: ParsedNote, range: SourceRange): WordO
   return words;
 }
 
-const overlap = (a: SourceRange, b: SourceRange): boolean => a.from < b.to && b.from < a.to;
+const overlap = (a: TextRange, b: TextRange): boolean => a.from < b.to && b.from < a.to;

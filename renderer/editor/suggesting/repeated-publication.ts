@@ -1,8 +1,8 @@
 /** Repeats a publication in the note itself, when that has edits which the editor withholds. Only the marks' places can differ. */
 import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { nearestTextPosition } from '../../../src/markdown/typing/passages.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { threadSplices, type CommentThread } from '../../../src/text/comment-threads.ts';
 import { readRewording } from '../../../src/text/suggestions.ts';
 import type { HeldText, Publication } from './held-text.ts';
@@ -69,7 +69,7 @@ function placedAgain(
 }
 
 /** All that has been typed in place of a passage belongs to it, or an insertion would land between the new words. */
-function typedInPlaceOf(passage: SourceRange, doc: Text, changes: ChangeDesc): SourceRange {
+function typedInPlaceOf(passage: TextRange, doc: Text, changes: ChangeDesc): TextRange {
   const mapped = mapOutwards(passage, changes);
   const { from, to } = spanOf([mapped, ...changedRanges(changes).filter((range) => meet(range, mapped))]);
   return { from: Math.max(from, doc.lineAt(mapped.from).from), to: Math.min(to, doc.lineAt(mapped.to).to) };

@@ -1,16 +1,16 @@
 /** Cuts out a part of a note that parses the same on its own, so that checking a suggestion's marks doesn't parse a whole table or list. */
 import type { Text } from '@codemirror/state';
 import type { Tree } from '@lezer/common';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { spanOf } from './text-changes.ts';
 
 /** Whole lines of a note. Rows from the middle of a table need its `head` before them. */
-interface WholeBlocks extends SourceRange {
+interface WholeBlocks extends TextRange {
   readonly head: string;
 }
 
 /** Widens a range to top-level blocks, to the items of a top-level list, or to the neighbouring rows of a table. */
-export function wholeBlocksAround(doc: Text, { topNode }: Tree, range: SourceRange): WholeBlocks {
+export function wholeBlocksAround(doc: Text, { topNode }: Tree, range: TextRange): WholeBlocks {
   const lines = { from: doc.lineAt(range.from).from, to: doc.lineAt(range.to).to };
   const section = topNode.childAfter(range.from);
   const block = section?.childAfter(range.from);

@@ -1,7 +1,7 @@
 /** Divides an edit, such as everything that a reconnection brings, so that only the part at the open runs has to wait. */
 import { ChangeSet } from '@codemirror/state';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { marksOfPlace } from '../../../src/text/comment-threads.ts';
 import { firstIndex } from '../../../src/text/indexed-changes.ts';
 import { hasWords, wouldJoinWords } from '../../../src/text/tokens.ts';
@@ -28,7 +28,7 @@ export function splitEdit(
   held: OwnSuggestions,
   note: SharedNote,
   edit: ChangeSet,
-  places: readonly SourceRange[],
+  places: readonly TextRange[],
 ): { readonly free: ChangeSet; readonly withheld: ChangeSet } {
   const { doc } = held.shared;
   const splices: Splice[] = [];
@@ -68,7 +68,7 @@ function piecesOf(
   { shared, own }: OwnSuggestions,
   note: SharedNote,
   splices: readonly Splice[],
-  places: readonly SourceRange[],
+  places: readonly TextRange[],
 ): Piece[] {
   const open = own.filter((each) => places.some((place) => meet(place, each))).map(({ thread }) => thread.key);
   const lines = places.map(({ from, to }) => ({
@@ -90,13 +90,13 @@ function piecesOf(
   });
 }
 
-interface ThreadMark extends SourceRange {
+interface ThreadMark extends TextRange {
   readonly key: string;
   readonly isReply: boolean;
 }
 
 /** Returns a function that finds the marks which a range of the note covers or is inside. */
-function marksIn({ comments }: SharedNote): (range: SourceRange) => ThreadMark[] {
+function marksIn({ comments }: SharedNote): (range: TextRange) => ThreadMark[] {
   const marks = comments.threads
     .flatMap(({ key, places, comments: [first] }) =>
       places.flatMap(marksOfPlace).map(({ from, to, type, source }) => ({

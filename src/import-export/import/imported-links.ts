@@ -1,9 +1,10 @@
 /** Rewrites an imported file's references so that they work in a note. `written` is always the reference's source text. */
 import { posix } from 'node:path';
 import { attachmentAddress, attachmentMarkdown, fileMarkdown, isImageName } from '../../api/attachments/attachments.ts';
-import { ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
+import { ParsedNote } from '../../markdown/parsed-note.ts';
 import { VisibleText } from '../../markdown/visible-text.ts';
 import { titleInLink, titleKey } from '../../notes/text/tags-and-links.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { FileReference } from '../shared/references.ts';
 
 export interface LinkedNote {
@@ -69,7 +70,7 @@ export function toPlainLabel(label: string): string {
     .replace(/<\/\w+>/g, '');
 }
 
-interface Replacement extends SourceRange {
+interface Replacement extends TextRange {
   readonly text: string;
 }
 

@@ -5,10 +5,11 @@ import { hasScheme } from '../../markdown/addresses.ts';
 import { frontMatterOf } from '../../markdown/grammar/front-matter.ts';
 import { isInTable } from '../../markdown/hidden-marks.ts';
 import { headingNodes, isOneOf } from '../../markdown/node-kinds.ts';
-import { urlNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
+import { urlNodeOf, linkTextOf, ParsedNote } from '../../markdown/parsed-note.ts';
 import { decodeUrl } from '../../markdown/places.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 
-export interface FileReference extends SourceRange {
+export interface FileReference extends TextRange {
   /**
    * - `wiki`: `[[target#heading|label]]`
    * - `inline`: `[label](target#heading)`
@@ -30,7 +31,7 @@ export interface FileReference extends SourceRange {
   /** Includes the size of an image, as in `plan|300`. */
   readonly label: string;
   /** The range of the label, if it contains a picture or another reference: `[![Cover](cover.png)](Offer.pdf)`. */
-  readonly content?: SourceRange;
+  readonly content?: TextRange;
   /** True for a definition that a link uses. */
   readonly isUsed?: boolean;
 }

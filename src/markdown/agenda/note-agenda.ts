@@ -1,5 +1,6 @@
 /** Finds the items in a note that may need someone's attention: tasks, mentions and threads. */
 import { Hasher, hashToHex } from '../../notes/encoding/hash128.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { createUniqueNamer, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../notes/text/critic-marks.ts';
@@ -9,7 +10,7 @@ import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import { permits } from '../node-kinds.ts';
 import { findTagsAndLinksIncrementally } from '../note-contents.ts';
 import { isCriticMark } from '../note-comments.ts';
-import { isFirstBlock, type ParsedNote, type SourceRange } from '../parsed-note.ts';
+import { isFirstBlock, type ParsedNote } from '../parsed-note.ts';
 import { SelectiveParser } from '../selective-parser.ts';
 import { isTemplate, templateTag } from '../tags/tag-names.ts';
 import { dueDateOf } from './due-date.ts';
@@ -123,10 +124,10 @@ export function* buildAgendaIncrementally(text: string, reader: AgendaReader): G
 /** Each list is in document order. */
 function* nodesOf(
   note: ParsedNote,
-): Generator<void, { taskRanges: SourceRange[]; marks: CriticMark[]; literals: SourceRange[] }> {
-  const taskRanges: SourceRange[] = [];
+): Generator<void, { taskRanges: TextRange[]; marks: CriticMark[]; literals: TextRange[] }> {
+  const taskRanges: TextRange[] = [];
   const marks: CriticMark[] = [];
-  const literals: SourceRange[] = [];
+  const literals: TextRange[] = [];
   for (const cursor = note.tree.cursor(); cursor.next();) {
     const { name, from, to } = cursor;
     if (isCriticMark(name)) marks.push(criticMarkAt(from, note.textOf(cursor)));
@@ -155,7 +156,7 @@ const namesIn = (mentions: readonly PlacedName[]): string[] => [...new Set(menti
 /** Assigns sorted mentions to sorted, non-overlapping ranges. `inside` is indexed like `ranges`. */
 function partition(
   mentions: readonly PlacedName[],
-  ranges: readonly SourceRange[],
+  ranges: readonly TextRange[],
 ): { inside: (PlacedName[] | undefined)[]; outside: PlacedName[] } {
   const inside: (PlacedName[] | undefined)[] = [];
   const outside: PlacedName[] = [];

@@ -3,14 +3,11 @@
  * given text.
  */
 import { isMap, isScalar, isSeq, parseDocument, type Document, type Scalar } from 'yaml';
+import type { TextRange } from '../../notes/text/text-range.ts';
 
-interface YamlRange {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** The range runs from the property's name to the end of its last line. */
-export interface Property extends YamlRange {
+export interface Property extends TextRange {
   readonly name: string;
   readonly nameTo: number;
   readonly isList: boolean;
@@ -19,7 +16,7 @@ export interface Property extends YamlRange {
 }
 
 /** A property's value. Its range includes any quotation marks, but `text` does not. */
-export interface PropertyValue extends YamlRange {
+export interface PropertyValue extends TextRange {
   readonly text: string;
 }
 
@@ -116,7 +113,7 @@ const itemBetweenCommas = /("[^"\n]*"|'[^'\n]*'|[^\s,][^,\n]*)/dg;
 /** The rest of the first line or the indented line below it, and each item of a list below. */
 const lineOrItem = /(?:^[ \t]*(?:\n[ \t]+(?!-))?|\n[ \t]*-[ \t]*)(\S.*)/dg;
 
-function looseValues(yaml: string, { from, to }: YamlRange): Pick<Property, 'isList' | 'values'> {
+function looseValues(yaml: string, { from, to }: TextRange): Pick<Property, 'isList' | 'values'> {
   const source = yaml.slice(from, to);
   const [listFrom, listTo] = (inBrackets.exec(source) ?? quotedItems.exec(source))?.indices?.[1] ?? [];
   const hasCommas = listFrom !== undefined;

@@ -8,12 +8,9 @@
 import { NodeType, Parser, Tree, TreeFragment } from '@lezer/common';
 import type { Input, PartialParse } from '@lezer/common';
 import type { MarkdownParser } from '@lezer/markdown';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { frontMatterTree } from './front-matter.ts';
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
-}
 
 /**
  * The section length in characters. Smaller sections mean more top-level nodes, while larger ones take longer to
@@ -35,7 +32,7 @@ export class SectionedParser extends Parser {
     this.#size = size;
   }
 
-  createParse(input: Input, fragments: readonly TreeFragment[], ranges: readonly Range[]): PartialParse {
+  createParse(input: Input, fragments: readonly TreeFragment[], ranges: readonly TextRange[]): PartialParse {
     return new SectionedParse(this.#inner, this.#size, input, fragments, ranges);
   }
 }
@@ -70,7 +67,7 @@ class SectionedParse implements PartialParse {
     size: number,
     input: Input,
     fragments: readonly TreeFragment[],
-    ranges: readonly Range[],
+    ranges: readonly TextRange[],
   ) {
     this.#parser = parser;
     this.#size = size;

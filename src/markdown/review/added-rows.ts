@@ -4,15 +4,15 @@
  * line becomes a complete row.
  */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
 import { commonTokenEnds } from '../../notes/text/common-ends.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { lineMarksAt } from '../typing/line-marks.ts';
 import { tableOf } from '../typing/table-cells.ts';
 
 /** `above + rows + below` replaces the range, which covers the rows of the passage. */
-export interface AddedRows extends SourceRange {
+export interface AddedRows extends TextRange {
   readonly above: string;
   readonly rows: string;
   readonly below: string;

@@ -4,8 +4,8 @@
  */
 import type { EditorState } from '@codemirror/state';
 import { commonEnds } from '../../notes/text/common-ends.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { weightOf, wordsOf, wouldJoinWords } from '../../text/tokens.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
 import { passageIn } from '../typing/passages.ts';
 
@@ -21,7 +21,7 @@ const commonWeight = 10;
 /** The words to the left and right of a range, within its line, nearest first. */
 type Context = readonly [left: readonly string[], right: readonly string[]];
 
-interface Occurrence extends SourceRange {
+interface Occurrence extends TextRange {
   readonly context: Context;
 }
 
@@ -40,7 +40,7 @@ export class SearchableText {
     return this.#wordCounts.get(word) ?? 0;
   }
 
-  contextOf({ from, to }: SourceRange): Context {
+  contextOf({ from, to }: TextRange): Context {
     const linesBefore = this.text.slice(Math.max(0, from - contextLength), from).split('\n');
     const [right = ''] = this.text.slice(to, to + contextLength).split('\n');
     return [proseWords(linesBefore.at(-1) ?? '').reverse(), proseWords(right)];
@@ -48,7 +48,7 @@ export class SearchableText {
 
   /** Ignores matches that start or end inside a word. */
   occurrencesOf(words: string): Occurrence[] {
-    const ranges: SourceRange[] = [];
+    const ranges: TextRange[] = [];
     for (let from = this.text.indexOf(words); from !== -1; from = this.text.indexOf(words, from + words.length)) {
       const to = from + words.length;
       if (!this.#isInsideWord(from) && !this.#isInsideWord(to)) ranges.push({ from, to });
@@ -58,17 +58,17 @@ export class SearchableText {
   }
 
   /** False within code, a URL or a tag. */
-  canHoldMarks(range: SourceRange): boolean {
+  canHoldMarks(range: TextRange): boolean {
     this.#editor ??= headlessEditor(this.text);
     const allowed = passageIn(this.#editor, range);
     return allowed !== null && this.slice(allowed) === this.slice(range).trim();
   }
 
-  slice({ from, to }: SourceRange): string {
+  slice({ from, to }: TextRange): string {
     return this.text.slice(from, to);
   }
 
-  widenToWords({ from, to }: SourceRange): SourceRange {
+  widenToWords({ from, to }: TextRange): TextRange {
     while (this.#isInsideWord(from)) from -= 1;
     while (this.#isInsideWord(to)) to += 1;
     return { from, to };
@@ -85,11 +85,11 @@ export class SearchableText {
  * @param mapped the range of `after` that the passage's position has been mapped to
  */
 export function findPassage(
-  passage: SourceRange,
+  passage: TextRange,
   before: SearchableText,
   after: SearchableText,
-  mapped: SourceRange,
-): SourceRange | null {
+  mapped: TextRange,
+): TextRange | null {
   const whole = before.widenToWords(passage);
   const words = before.slice(whole);
   const match = counterpartOf(whole.from, before.occurrencesOf(words), after.occurrencesOf(words));
@@ -118,7 +118,7 @@ function isCoincidence(
   original: Context,
   before: SearchableText,
   after: SearchableText,
-  mapped: SourceRange,
+  mapped: TextRange,
 ): boolean {
   const isAdded = (word: string): boolean => after.countOf(word) > before.countOf(word);
   const isRemoved = (word: string): boolean => after.countOf(word) < before.countOf(word);

@@ -1,7 +1,7 @@
 /** Restores an earlier version's text while keeping the current state of its comments and suggestions. */
 import { ChangeSet, Text } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { commentedNote } from '../only-comments.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { marksOfPlace, threadSplices, type CommentThread } from '../../text/comment-threads.ts';
 import {
@@ -28,7 +28,7 @@ export interface KnownClosings {
 type DetachedThread = Pick<ClosedThread, 'comments' | 'passage' | 'prefix' | 'suffix'>;
 
 /** The range refers to the restored text without marks. */
-type AttachedThread = SourceRange & Pick<ClosedThread, 'comments'>;
+type AttachedThread = TextRange & Pick<ClosedThread, 'comments'>;
 
 interface ThreadedText {
   readonly bare: CommentFreeText;
@@ -109,11 +109,11 @@ function* threadedText(source: string): Generator<void, ThreadedText> {
 const marksOf = (threads: readonly CommentThread[]): CriticMark[] =>
   threads.flatMap(({ places }) => places.flatMap(marksOfPlace));
 
-const passagesOf = ({ places }: CommentThread, { bare }: ThreadedText): SourceRange[] =>
+const passagesOf = ({ places }: CommentThread, { bare }: ThreadedText): TextRange[] =>
   places.map(({ from, to }) => ({ from: bare.positionOf(from), to: bare.positionOf(to) }));
 
 /** Whether the restore removes a passage entirely. One that merely reverts to its earlier wording keeps its thread. */
-function disappears({ from, to }: SourceRange, changes: ChangeSet, splices: readonly Splice[]): boolean {
+function disappears({ from, to }: TextRange, changes: ChangeSet, splices: readonly Splice[]): boolean {
   if (from === to) return changes.touchesRange(from) === 'cover';
   const covering = splices.find((splice) => splice.from <= from && to <= splice.to);
   if (covering === undefined) return false;
@@ -157,10 +157,10 @@ function restoredPassage(
   thread: DetachedThread,
   then: ThreadedText,
   { changes, state }: CommentFreeEdit,
-): SourceRange | null {
-  const inserted: SourceRange[] = [];
+): TextRange | null {
+  const inserted: TextRange[] = [];
   changes.iterChangedRanges((_from, _to, from, to) => void (from < to && inserted.push({ from, to })));
-  const isRestored = ({ from, to }: SourceRange): boolean =>
+  const isRestored = ({ from, to }: TextRange): boolean =>
     from < to && inserted.some((range) => range.from < to && from < range.to);
   const earlier = then.byIdentity.get(identityOf(thread.comments[0]));
   if (earlier !== undefined) return passagesOf(earlier, then).find(isRestored) ?? null;
@@ -172,8 +172,8 @@ function restoredPassage(
  * Searches for a passage in the text that replaced `position`. A rewritten sentence is replaced as a whole, but may
  * still contain it.
  */
-function withinReplacement(passage: string, position: number, { changes, state }: CommentFreeEdit): SourceRange | null {
-  let found: SourceRange | null = null;
+function withinReplacement(passage: string, position: number, { changes, state }: CommentFreeEdit): TextRange | null {
+  let found: TextRange | null = null;
   changes.iterChanges((start, end, newStart, _newEnd, inserted) => {
     if (passage === '' || position < start || end <= position) return;
     const [before = '', ...rest] = inserted.toString().split(passage);
@@ -184,9 +184,9 @@ function withinReplacement(passage: string, position: number, { changes, state }
 }
 
 /** Finds the occurrence of a passage that shares the most context with the original. */
-function bestMatch({ passage, prefix, suffix }: DetachedThread, text: string): SourceRange | null {
+function bestMatch({ passage, prefix, suffix }: DetachedThread, text: string): TextRange | null {
   if (passage === '') return null;
-  let best: SourceRange | null = null;
+  let best: TextRange | null = null;
   let needed = Math.min(minMatchLength - passage.length, prefix.length + suffix.length);
   for (let from = text.indexOf(passage); from !== -1; from = text.indexOf(passage, from + 1)) {
     const to = from + passage.length;

@@ -3,15 +3,15 @@
  * them behind if the passage has moved. Both therefore record the anchors first, and reattach the threads afterwards.
  */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { marksOfPlace, threadsOf, type CommentThread } from '../../text/comment-threads.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
 import { SuggestedSentence } from '../../text/suggested-sentence.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { findPassage, SearchableText } from './find-passage.ts';
 
 /** A thread's passage, and its range in one version of the note. */
-export interface Anchor extends SourceRange {
+export interface Anchor extends TextRange {
   readonly passage: string;
   readonly version: SearchableText;
 }
@@ -19,7 +19,7 @@ export interface Anchor extends SourceRange {
 /** Keyed by the source of each thread's first comment. */
 export type Anchors = ReadonlyMap<string, Anchor>;
 
-interface Move extends SourceRange {
+interface Move extends TextRange {
   readonly thread: CommentThread;
 }
 
@@ -61,7 +61,7 @@ export function reattachThreads(note: CommentFreeText, anchors: Anchors, copies:
       continue;
     }
     const ranges = thread.places.map((each) => bareRange(note, each));
-    const isOnPassage = ({ from, to }: SourceRange): boolean => note.text.slice(from, to) === anchor.passage;
+    const isOnPassage = ({ from, to }: TextRange): boolean => note.text.slice(from, to) === anchor.passage;
     const isRewritten =
       ranges.length === 1 && mapped.from < mapped.to && sentence?.isRewrittenAround(note.text, mapped) === true;
     if (!isRewritten && (copies === 'keep' ? ranges.some(isOnPassage) : ranges.every(isOnPassage))) continue;
@@ -114,6 +114,6 @@ function threadsByFirstComment(note: CommentFreeText): Map<string, CommentThread
 
 const firstCommentOf = ({ comments }: CommentThread): string => comments[0]?.source ?? '';
 
-function bareRange(note: CommentFreeText, { from, to }: SourceRange): SourceRange {
+function bareRange(note: CommentFreeText, { from, to }: TextRange): TextRange {
   return { from: note.positionOf(from), to: note.positionOf(to) };
 }

@@ -1,14 +1,14 @@
 /** Tags that an edit may neither add to a note nor remove from it. A nested tag counts as its parent. */
 import { ChangeSet, type Text } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { splicesOf } from '../../text/allowed-part.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { isWithin } from './tag-names.ts';
 import { findTagOccurrences, type TagOccurrence } from './tag-occurrences.ts';
 
 /** A range that an edit must leave alone, and the separator that it needs next to other text. */
-interface KeptRange extends SourceRange {
+interface KeptRange extends TextRange {
   readonly separator: ' ' | '\n';
 }
 

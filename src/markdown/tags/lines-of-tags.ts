@@ -2,11 +2,11 @@
  * A tag in the front matter or on a tag-only line merely categorises its note. Anywhere else, it is also a word in the
  * text.
  */
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { tagAt } from '../grammar/tag-spelling.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import type { TagOccurrence } from './tag-occurrences.ts';
 
-export interface PositionedTag extends SourceRange, Omit<TagOccurrence, 'range'> {
+export interface PositionedTag extends TextRange, Omit<TagOccurrence, 'range'> {
   readonly isWord: boolean;
 }
 

@@ -2,12 +2,13 @@
 import type { SyntaxNode } from '@lezer/common';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { tagPropertiesOf } from '../grammar/front-matter.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
 import type { PropertyValue } from '../grammar/properties.ts';
 import { isTagName } from '../grammar/tag-spelling.ts';
 import { hasBareWords, namesInList } from '../grammar/tag-values.ts';
-import { isTag, ParsedNote, type SourceRange } from '../parsed-note.ts';
+import { isTag, ParsedNote } from '../parsed-note.ts';
 
 export interface TagOccurrence {
   /** The name as written, without the `#`. */
@@ -17,7 +18,7 @@ export interface TagOccurrence {
    * The name's source range, which excludes the `#` and may contain comment marks. Null if the name is escaped or
    * folded in YAML.
    */
-  readonly range: SourceRange | null;
+  readonly range: TextRange | null;
 }
 
 /** A quick pre-check that avoids parsing the many paragraphs without tags. */
@@ -33,7 +34,7 @@ export function* findTagOccurrences(text: string): Generator<void, TagOccurrence
 /** Returns the tags that begin `within` a part of the note. Yields after each tag, because a note can have 300,000. */
 export function* textTags(
   note: ParsedNote,
-  within: SourceRange = { from: 0, to: note.tree.length },
+  within: TextRange = { from: 0, to: note.tree.length },
 ): Generator<void, TagOccurrence[]> {
   const nodes: SyntaxNode[] = [];
   note.tree.iterate({

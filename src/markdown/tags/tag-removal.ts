@@ -3,7 +3,7 @@
  * commas and blank lines that it would leave behind.
  */
 import type { Splice } from '../../notes/text/splices.ts';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { PositionedTag } from './lines-of-tags.ts';
 
 /** How many characters around a tag to search for separators. The whole line could have a million. */
@@ -67,7 +67,7 @@ function withOwnMarks(text: string, tag: PositionedTag): PositionedTag {
  * Returns the whole line if it contains only the tags (and a dash, in front matter). If the line is a paragraph,
  * includes one adjacent blank line.
  */
-function wholeLine(text: string, run: SourceRange): SourceRange | null {
+function wholeLine(text: string, run: TextRange): TextRange | null {
   const { before, after } = lineAround(text, run);
   if (!/^\s*(?:-\s*)?$/.test(before) || !/^[\s,，、]*$/.test(after)) return null;
   const [from, end] = [run.from - before.length, run.to + after.length];
@@ -79,7 +79,7 @@ function wholeLine(text: string, run: SourceRange): SourceRange | null {
 }
 
 /** Extends the range over the following separator, or over the preceding one at the end of a line or list. */
-function withSeparator(text: string, run: PositionedTag): SourceRange {
+function withSeparator(text: string, run: PositionedTag): TextRange {
   const { before, after } = lineAround(text, run);
   const behind = /^[,，、]?[ \t]*/.exec(after)?.[0] ?? '';
   const isLast = /^(?:$|\])/.test(after.slice(behind.length)) || (run.isProperty && /^["']/.test(after));
@@ -88,7 +88,7 @@ function withSeparator(text: string, run: PositionedTag): SourceRange {
   return { from: run.from - inFront.length, to: run.to };
 }
 
-function lineAround(text: string, { from, to }: SourceRange): { readonly before: string; readonly after: string } {
+function lineAround(text: string, { from, to }: TextRange): { readonly before: string; readonly after: string } {
   const before = text.slice(Math.max(0, from - contextLength), from);
   const [after = ''] = text.slice(to, to + contextLength).split('\n', 1);
   return { before: before.slice(before.lastIndexOf('\n') + 1), after };

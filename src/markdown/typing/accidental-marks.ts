@@ -3,14 +3,15 @@
  * grammar stays as it is for stored and imported notes. `keep-marks.ts` explains the examples.
  */
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { isOneOf, kindOf, underlinedHeadings } from '../node-kinds.ts';
-import type { ParsedNote, SourceRange } from '../parsed-note.ts';
+import type { ParsedNote } from '../parsed-note.ts';
 import { accidentalPairMarks } from './accidental-pairs.ts';
 
 /** Describes the text that has just entered. */
 export interface EnteredText {
   /** Only nodes that touch this range are checked. */
-  readonly range: SourceRange;
+  readonly range: TextRange;
   /** Whether the text is responsible for a pair or a line's mark. */
   isNew(node: SyntaxNode): boolean;
   /** `markdown` is pasted text with unmistakable signs of Markdown. */
@@ -55,7 +56,7 @@ export const listMarksOf = (list: SyntaxNode): SyntaxNode[] =>
 export const backslashAt = (from: number): Protection => ({ from, insert: '\\' });
 
 /** Inserts a blank line above the line that begins with `mark`, unless there is one. */
-export function blankLineAbove({ from }: SourceRange, note: ParsedNote): Protection[] {
+export function blankLineAbove({ from }: TextRange, note: ParsedNote): Protection[] {
   const [, marks] = /[^\s>][ \t]*\n([ \t>]*)$/.exec(note.slice(from - 200, from)) ?? [];
   return marks === undefined ? [] : [{ from: from - marks.length, insert: `${marks.trimEnd()}\n` }];
 }
@@ -91,7 +92,7 @@ function protectNumbers(list: SyntaxNode, note: ParsedNote, entered: EnteredText
   const isMarkdownList = type !== 'typed' && (hasBlocks || (isUnnumbered && start === 0 && !shiftsList));
   if (isMarkdownList && !marks.some((mark) => isDay(mark, note))) return [];
   if (isShownAsWritten && !shiftsList) return [];
-  const escape = ({ to }: SourceRange): Protection => backslashAt(to - 1);
+  const escape = ({ to }: TextRange): Protection => backslashAt(to - 1);
   // Without a space, the number may yet continue, as in `21.5`.
   if (start === 0 || note.slice(first.to, first.to + 1) !== ' ') return marks.map(escape);
   const isOneLineAbove =
@@ -99,7 +100,7 @@ function protectNumbers(list: SyntaxNode, note: ParsedNote, entered: EnteredText
   return [...(isOneLineAbove ? [escape(head)] : blankLineAbove(first, note)), ...marks.map(escape)];
 }
 
-const numberOf = ({ from, to }: SourceRange, note: ParsedNote): string => note.slice(from, to - 1);
+const numberOf = ({ from, to }: TextRange, note: ParsedNote): string => note.slice(from, to - 1);
 
 /**
  * Whether new items would renumber the list below them, which starts at `next`. That is meant only if they start with the same
@@ -115,7 +116,7 @@ function shiftsByAccident(marks: readonly SyntaxNode[], next: SyntaxNode, note: 
 const germanMonth = /^ (?:J[aä]n(?:uar|ner)|Februar|März|April|Mai|Ju[nl]i|August|(?:Sept|Nov|Dez)ember|Oktober)\b/;
 
 /** Whether a list number is really the day of a date, such as `1. Mai`. */
-export const isDay = ({ to }: SourceRange, note: ParsedNote): boolean => germanMonth.test(note.slice(to, to + 12));
+export const isDay = ({ to }: TextRange, note: ParsedNote): boolean => germanMonth.test(note.slice(to, to + 12));
 
 /**
  * Dashes or equals signs below text would turn it into a heading. In pasted text, they may do so below what looks like a title.
@@ -140,7 +141,7 @@ const shellComment = /^# (?:[a-z]+\b|.*\n(?:# .*\n)*(?:[a-z][\w.-]* \S|\$ |\.?\/
 const headingAboveItem = /^# .*\n(?:[-*+>] |\d+[.)] |https?:)/;
 
 /** Among pasted lines, `#` may start a shell comment rather than a heading. */
-function protectComment({ from }: SourceRange, note: ParsedNote, { range, type }: EnteredText): Protection[] {
+function protectComment({ from }: TextRange, note: ParsedNote, { range, type }: EnteredText): Protection[] {
   if (type !== 'pasted' || !['', '\n'].includes(note.slice(from - 1, from))) return [];
   const lines = note.slice(from, Math.min(from + 500, range.to));
   const isAmongLines = from > range.from || lines.trimEnd().includes('\n');
@@ -153,7 +154,7 @@ function protectComment({ from }: SourceRange, note: ParsedNote, { range, type }
  *     '‸' "k9&amp;x" → 'k9\&amp;x‸'
  *     '‸' "5&nbsp;kg" → '5&nbsp;kg‸'
  */
-function protectEntity({ from, to }: SourceRange, note: ParsedNote, { type }: EnteredText): Protection[] {
+function protectEntity({ from, to }: TextRange, note: ParsedNote, { type }: EnteredText): Protection[] {
   const isInWord = /^\w&(?:amp|lt|gt|quot);$/.test(note.slice(from - 1, to));
   return isInWord && type !== 'markdown' ? [backslashAt(from)] : [];
 }
@@ -165,7 +166,7 @@ function protectEntity({ from, to }: SourceRange, note: ParsedNote, { type }: En
  *     '‸' "+ a" Enter "2 b" → '+ a⏎+ 2 b‸'
  */
 function protectPlusSigns(list: SyntaxNode, note: ParsedNote, entered: EnteredText): Protection[] {
-  const isSign = ({ from }: SourceRange): boolean => /^\+ \d/.test(note.slice(from, from + 3));
+  const isSign = ({ from }: TextRange): boolean => /^\+ \d/.test(note.slice(from, from + 3));
   if (entered.type === 'markdown' || !isSign(list)) return [];
   const marks = listMarksOf(list);
   return marks.every((mark) => isSign(mark) && entered.isNew(mark)) ? marks.map(({ from }) => backslashAt(from)) : [];

@@ -3,8 +3,9 @@
  * the symbols in sizes, keys, paths and shell lines are inside one. `keep-marks.ts` explains the examples.
  */
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { kindOf, nameOf } from '../node-kinds.ts';
-import type { ParsedNote, SourceRange } from '../parsed-note.ts';
+import type { ParsedNote } from '../parsed-note.ts';
 
 /** Only scripts with spaces between words show whether a mark is inside one. */
 const letter = String.raw`[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}]\p{M}*`;
@@ -112,7 +113,7 @@ const isInKey = (text: string, rest: string): boolean =>
  *
  *     '‸' "C:\c$\d$\x" → 'C:\c\$\d\$\x‸'
  */
-const isInWindowsPath = ({ from }: SourceRange, note: ParsedNote): boolean =>
+const isInWindowsPath = ({ from }: TextRange, note: ParsedNote): boolean =>
   /\\[\w.-]+\$\\$/.test(note.slice(from - 80, from + 2));
 
 /**
@@ -156,7 +157,7 @@ function isPlainBracket(name: string, { before, text }: Surroundings, isMarkdown
 const reach = 3;
 
 /** Other formatting counts as the edge of a word, but an escaped symbol does not. */
-function surroundingsOf(node: SyntaxNode, note: ParsedNote, outer: SourceRange, inner: SourceRange): Surroundings {
+function surroundingsOf(node: SyntaxNode, note: ParsedNote, outer: TextRange, inner: TextRange): Surroundings {
   const { prevSibling, nextSibling, parent } = node;
   const start = (prevSibling?.name === 'Escape' ? null : prevSibling?.to) ?? parent?.from ?? 0;
   const end = nextSibling?.from ?? parent?.to ?? node.to;
@@ -168,7 +169,7 @@ function surroundingsOf(node: SyntaxNode, note: ParsedNote, outer: SourceRange, 
 }
 
 /** Returns the run of equal characters around a position, within the given bounds. */
-function runAround(at: number, start: number, end: number, note: ParsedNote): SourceRange {
+function runAround(at: number, start: number, end: number, note: ParsedNote): TextRange {
   const isSame = (position: number): boolean => note.slice(position, position + 1) === note.slice(at, at + 1);
   let from = at;
   let to = at + 1;
@@ -177,5 +178,5 @@ function runAround(at: number, start: number, end: number, note: ParsedNote): So
   return { from, to };
 }
 
-const positionsIn = ({ from, to }: SourceRange): number[] =>
+const positionsIn = ({ from, to }: TextRange): number[] =>
   Array.from({ length: to - from }, (_, index) => from + index);

@@ -6,16 +6,16 @@
 import { EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import type { Splice } from '../../notes/text/splices.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { splicesOf } from '../../text/allowed-part.ts';
 import type { NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { editOf, isEvent, textEvents } from './key-edit.ts';
 import { contains, nodeAround } from './nodes.ts';
 import { textOf } from './pairs.ts';
 import { setStyles, typingState } from './typing-state.ts';
 
 /** Inline or, in the case of a remark, on several lines. */
-interface VerbatimPair extends SourceRange {
+interface VerbatimPair extends TextRange {
   readonly open: string;
   readonly close: string;
 }
@@ -147,7 +147,7 @@ function longerCodeMarks(content: string, pair: VerbatimPair): ChangeSpec[] {
 }
 
 /** Returns the pair whose text contains the range. */
-function verbatimPairAround(state: EditorState, range: SourceRange): VerbatimPair | null {
+function verbatimPairAround(state: EditorState, range: TextRange): VerbatimPair | null {
   const node = nodeAround(state, range.from, 0, verbatimNodes);
   if (node === null) return linkWithBracketAt(state, range);
   const start = state.sliceDoc(node.from, Math.min(node.to, node.from + longestMark));
@@ -164,7 +164,7 @@ const longestMark = 20;
  *
  *     '[[a‸]]' "]b" → '[[a]b‸]]'
  */
-function linkWithBracketAt(state: EditorState, { from: at, to }: SourceRange): VerbatimPair | null {
+function linkWithBracketAt(state: EditorState, { from: at, to }: TextRange): VerbatimPair | null {
   if (at !== to || state.sliceDoc(Math.max(0, at - 1), at + 3) !== '] ]]') return null;
   const line = state.doc.lineAt(at);
   const start = line.text.lastIndexOf('[[', at - line.from);

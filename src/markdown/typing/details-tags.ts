@@ -5,7 +5,7 @@
 import { ChangeSet, EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { editOf, isEvent, textEvents } from './key-edit.ts';
 import { continuationOf, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
@@ -24,9 +24,9 @@ export const keepDetails: Extension = EditorState.transactionFilter.of((transact
 });
 
 interface DetailsSection {
-  readonly start: SourceRange;
-  readonly summary: { readonly open: SourceRange; readonly close: SourceRange } | null;
-  readonly end: SourceRange;
+  readonly start: TextRange;
+  readonly summary: { readonly open: TextRange; readonly close: TextRange } | null;
+  readonly end: TextRange;
 }
 
 function isNearTag({ startState: { doc }, changes }: Transaction): boolean {
@@ -40,7 +40,7 @@ function isNearTag({ startState: { doc }, changes }: Transaction): boolean {
 /** Returns no sections while any tag is unmatched, since someone is still typing the tags. */
 function sectionsOf(state: EditorState): DetailsSection[] {
   const sections: DetailsSection[] = [];
-  const begun: { start: SourceRange; summary: DetailsSection['summary'] }[] = [];
+  const begun: { start: TextRange; summary: DetailsSection['summary'] }[] = [];
   for (const cursor = syntaxTree(state).cursor(); cursor.next();) {
     const innermost = begun.at(-1);
     if (cursor.name === 'DetailsStart') begun.push({ start: cursor.node, summary: null });
@@ -98,11 +98,11 @@ function emptySummary(transaction: Transaction, sections: readonly DetailsSectio
  */
 function repairsOf(transaction: Transaction, { start, summary, end }: DetailsSection): ChangeSpec[] {
   const { startState, changes, newDoc } = transaction;
-  const moved = ({ from, to }: SourceRange): SourceRange => ({
+  const moved = ({ from, to }: TextRange): TextRange => ({
     from: changes.mapPos(from, 1),
     to: changes.mapPos(to, -1),
   });
-  const isGone = (tag: SourceRange): boolean => moved(tag).from >= moved(tag).to;
+  const isGone = (tag: TextRange): boolean => moved(tag).from >= moved(tag).to;
   const tags = summary === null ? [start, end] : [start, summary.open, summary.close, end];
   if (!tags.some(isGone))
     return [start, end].flatMap((tag) =>
@@ -116,7 +116,7 @@ function repairsOf(transaction: Transaction, { start, summary, end }: DetailsSec
   });
 }
 
-function isAlone(state: EditorState, { from, to }: SourceRange): boolean {
+function isAlone(state: EditorState, { from, to }: TextRange): boolean {
   const { line, textFrom } = lineMarksAt(state, from);
   return (state.sliceDoc(textFrom, from) + state.sliceDoc(to, line.to)).trim() === '';
 }
@@ -129,8 +129,8 @@ function isAlone(state: EditorState, { from, to }: SourceRange): boolean {
  */
 function lineBreaksAround(
   { startState, newDoc }: Transaction,
-  tag: SourceRange,
-  { from, to }: SourceRange,
+  tag: TextRange,
+  { from, to }: TextRange,
 ): ChangeSpec[] {
   const marks = lineMarksAt(startState, tag.from);
   const insert = `\n${continuationOf(marks)}`;

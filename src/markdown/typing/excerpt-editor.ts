@@ -1,6 +1,6 @@
 import { ChangeSet, Text, type EditorState } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { ComposedChanges } from '../../text/indexed-changes.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { excerptOf, keepsContextAt, type Excerpt, type ExcerptStep } from './excerpts.ts';
 import { isBlank } from './line-marks.ts';
 import { contains } from './nodes.ts';
@@ -47,9 +47,9 @@ export class ExcerptEditor {
   }
 
   /** Runs `edit` around a range of the original note, in ever larger excerpts until one holds all that it changes. */
-  edit(range: SourceRange, edit: ExcerptEdit): ExcerptStep {
+  edit(range: TextRange, edit: ExcerptEdit): ExcerptStep {
     const current = moved(range, this.changes);
-    const read = (part: SourceRange): string => this.#textOf(part);
+    const read = (part: TextRange): string => this.#textOf(part);
     for (let lines = 1; ; lines *= 4) {
       // The typing rules look further down than up.
       const from = this.#sinceParse.unmapPos(limitOf(this.#doc, current.from, -lines), -1);
@@ -62,13 +62,13 @@ export class ExcerptEditor {
   }
 
   /** Does nothing and returns null if the edit has an effect on an edge of the excerpt, beyond which it might continue. */
-  #tryIn(excerpt: Excerpt, range: SourceRange, edit: ExcerptEdit): ExcerptStep | null {
+  #tryIn(excerpt: Excerpt, range: TextRange, edit: ExcerptEdit): ExcerptStep | null {
     const doc = this.#doc;
     const { from, to } = moved(excerpt, this.#sinceParse);
     const insert = Text.of((excerpt.head + doc.sliceString(from, to) + excerpt.tail).split('\n'));
     const { state } = this.#empty.update({ changes: { from: 0, insert }, filter: false });
     const offset = from - excerpt.head.length;
-    const changes: (SourceRange & { readonly insert: Text })[] = [];
+    const changes: (TextRange & { readonly insert: Text })[] = [];
     const step = edit(state, { mapPos: (position, side) => this.changes.mapPos(position, side) - offset });
     step.changes.iterChanges(
       (start, end, _from, _to, text) => changes.push({ from: start + offset, to: end + offset, insert: text }),
@@ -89,17 +89,17 @@ export class ExcerptEditor {
     return step;
   }
 
-  #isChanged(range: SourceRange): boolean {
+  #isChanged(range: TextRange): boolean {
     return this.#textOf(range) !== this.#note.sliceDoc(range.from, range.to);
   }
 
-  #textOf(range: SourceRange): string {
+  #textOf(range: TextRange): string {
     const { from, to } = moved(range, this.#sinceParse);
     return this.#doc.sliceString(from, to);
   }
 }
 
-const moved = ({ from, to }: SourceRange, changes: ComposedChanges): SourceRange => ({
+const moved = ({ from, to }: TextRange, changes: ComposedChanges): TextRange => ({
   from: changes.mapPos(from, -1),
   to: changes.mapPos(to, 1),
 });

@@ -4,19 +4,19 @@
  */
 import type { EditorState, Line, Text, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { headingNodes, isOneOf, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { asIndentation, isBlank, lineMarksAt, linesBetween } from './line-marks.ts';
 import { closest, contains } from './nodes.ts';
 import { isRemark, pairsAround, textOf, type Pair } from './pairs.ts';
 import { parsedNoteOf, syntaxTree } from './syntax.ts';
 
 /** A range of a note. `head` opens the blocks and pairs that are cut at its start, and `tail` closes those at its end. */
-export interface Excerpt extends SourceRange {
+export interface Excerpt extends TextRange {
   readonly head: string;
   readonly tail: string;
   /** The marks that `head` assumes to be unchanged. */
-  readonly openings: readonly SourceRange[];
+  readonly openings: readonly TextRange[];
 }
 
 /** Stands for any text that is left out. */
@@ -27,10 +27,10 @@ const containers: NodeNames = ['ListItem', 'FootnoteDefinition'];
 const fencedBlocks: NodeNames = ['FencedCode', 'BlockFormula', 'FrontMatter'];
 
 /** Returns the present text of a range, which edits may have changed since the note was parsed. */
-type Read = (range: SourceRange) => string;
+type Read = (range: TextRange) => string;
 
 /** Widens a range until it can be cut out. */
-export function excerptOf(state: EditorState, limits: SourceRange, read: Read): Excerpt {
+export function excerptOf(state: EditorState, limits: TextRange, read: Read): Excerpt {
   const range = { from: cutNear(state, limits.from, 'from'), to: cutNear(state, limits.to, 'to') };
   const around = nodesAround(state, range.from);
   const { above, below } = missingDetailsTags(state, range);
@@ -76,7 +76,7 @@ export function keepsLaterLines(step: ExcerptStep): boolean {
 }
 
 /** Moves a position outwards until it is between lines, or in text that only styles and remarks enclose. */
-function cutNear(state: EditorState, position: number, side: keyof SourceRange): number {
+function cutNear(state: EditorState, position: number, side: keyof TextRange): number {
   const { doc } = state;
   const nodes = nodesAround(state, position);
   const table = nodes.find(({ name }) => name === 'Table');
@@ -110,7 +110,7 @@ function nodesAround(state: EditorState, position: number, side: 0 | 1 = 0): Syn
 
 const delimiterRowOf = (doc: Text, table: SyntaxNode): Line => doc.line(doc.lineAt(table.from).number + 1);
 
-function openingMarksOf(doc: Text, { name, from, firstChild }: SyntaxNode): SourceRange | null {
+function openingMarksOf(doc: Text, { name, from, firstChild }: SyntaxNode): TextRange | null {
   if (firstChild === null || !isOneOf(name, [...containers, ...fencedBlocks])) return null;
   return { from: doc.lineAt(from).from, to: firstChild.to };
 }
@@ -156,9 +156,9 @@ function closingAt(state: EditorState, position: number): string {
   return closings.join('') + (last === null || last.from <= position ? '' : `\n${last.text}`);
 }
 
-function definitionsFor(state: EditorState, range: SourceRange): SourceRange[] {
+function definitionsFor(state: EditorState, range: TextRange): TextRange[] {
   const note = parsedNoteOf(state);
-  const found = new Map<number, SourceRange>();
+  const found = new Map<number, TextRange>();
   note.visitTouching(range, ({ name, node }) => {
     const isReference = isOneOf(name, ['Reference', 'ImageReference', 'FootnoteReference']);
     const definition = isReference ? note.definitionOf(node) : null;
@@ -170,7 +170,7 @@ function definitionsFor(state: EditorState, range: SourceRange): SourceRange[] {
 }
 
 /** The rules for collapsible sections only apply while all tags have a partner. */
-function missingDetailsTags(state: EditorState, range: SourceRange): Record<'above' | 'below', string> {
+function missingDetailsTags(state: EditorState, range: TextRange): Record<'above' | 'below', string> {
   let [opened, open] = [0, 0];
   parsedNoteOf(state).visitTouching(range, (node) => {
     if (!isOneOf(node.name, ['DetailsStart', 'Summary', 'DetailsEnd']) || !contains(range, node)) return;

@@ -4,8 +4,8 @@
  */
 import { EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension, Line, Transaction } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { isEvent, textEvents } from './key-edit.ts';
 import { asIndentation, lineMarksAt, linesBetween } from './line-marks.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
@@ -16,7 +16,7 @@ interface FencedBlock {
   readonly fence: string;
   /** The line break and indentation that continue the block. */
   readonly lineBreak: string;
-  readonly closing: SourceRange | null;
+  readonly closing: TextRange | null;
 }
 
 const opening = /^(?:`{3,}|~{3,}|\$\$(?!.*\$\$)|%%(?!.*%%)|<!--(?!.*-->))/;
@@ -46,7 +46,7 @@ export const pairFences: Extension = EditorState.transactionFilter.of((transacti
  *     '> ‸a' "$$" → '> $$‸⏎> $$⏎> a'
  *     '‸⏎# a' Paste:"~~~⏎b" → '~~~⏎b‸⏎~~~⏎# a'
  */
-function closeNewBlock(transaction: Transaction, changed: SourceRange): ChangeSpec | null {
+function closeNewBlock(transaction: Transaction, changed: TextRange): ChangeSpec | null {
   const { startState, state, changes } = transaction;
   const lines = linesBetween(state, changed.from, changed.to);
   const last = state.doc.lineAt(changed.to);
@@ -81,7 +81,7 @@ function continuesRemark({ startState, changes }: Transaction, { from, closing }
 }
 
 /** Repairs a block that was closed before the edit. `oldBlock` and `oldRange` refer to the old text. */
-function keepClosed({ state, changes }: Transaction, oldBlock: ClosedBlock, oldRange: SourceRange): ChangeSpec | null {
+function keepClosed({ state, changes }: Transaction, oldBlock: ClosedBlock, oldRange: TextRange): ChangeSpec | null {
   const openingAt = changes.mapPos(oldBlock.from, 1);
   const closing = { from: changes.mapPos(oldBlock.closing.from, 1), to: changes.mapPos(oldBlock.closing.to, -1) };
   const closingLine = state.doc.lineAt(closing.to);
@@ -102,7 +102,7 @@ function keepClosed({ state, changes }: Transaction, oldBlock: ClosedBlock, oldR
  *     '‸' "```" Backspace → '``‸'
  *     '‸⏎a' "$$b$$" → '$$b$$‸⏎a'
  */
-function matchOpening(state: EditorState, block: FencedBlock | null, closing: SourceRange): ChangeSpec {
+function matchOpening(state: EditorState, block: FencedBlock | null, closing: TextRange): ChangeSpec {
   if (block !== null) return { ...closing, insert: partnerOf(block.fence) };
   return lineOfLoneFence(state, closing) ?? closing;
 }
@@ -114,7 +114,7 @@ function matchOpening(state: EditorState, block: FencedBlock | null, closing: So
  *     '```⏎a⏎‸⏎```' "```" → '```⏎a⏎```‸'
  *     '```⏎‸⏎a⏎```' "```" → '```⏎```‸⏎```⏎a⏎```'
  */
-function closeEarlier(state: EditorState, block: FencedBlock, oldClosing: SourceRange): ChangeSpec | null {
+function closeEarlier(state: EditorState, block: FencedBlock, oldClosing: TextRange): ChangeSpec | null {
   if (block.closing === null || block.closing.from > state.doc.lineAt(oldClosing.to).to) return null;
   const end = state.doc.lineAt(block.closing.to).to;
   const oldLine = lineOfLoneFence(state, oldClosing);
@@ -122,7 +122,7 @@ function closeEarlier(state: EditorState, block: FencedBlock, oldClosing: Source
 }
 
 /** Returns the line of a fence with the line break before it, or null if the line also has text. */
-function lineOfLoneFence(state: EditorState, fence: SourceRange): SourceRange | null {
+function lineOfLoneFence(state: EditorState, fence: TextRange): TextRange | null {
   const line = state.doc.lineAt(fence.to);
   const hasText = /[^\s>]/.test(state.sliceDoc(line.from, fence.from) + state.sliceDoc(fence.to, line.to));
   return hasText ? null : { from: Math.max(0, line.from - 1), to: line.to };
@@ -140,9 +140,9 @@ function closeAgain(state: EditorState, { fence, lineBreak }: FencedBlock, line:
     : { from: line.to, insert: lineBreak + partnerOf(fence) };
 }
 
-type ClosedBlock = FencedBlock & { readonly closing: SourceRange };
+type ClosedBlock = FencedBlock & { readonly closing: TextRange };
 
-function closedBlockAround(state: EditorState, range: SourceRange): ClosedBlock | null {
+function closedBlockAround(state: EditorState, range: TextRange): ClosedBlock | null {
   const names: NodeNames = ['FencedCode', 'BlockFormula', 'Comment'];
   const node = nodeAround(state, range.from, -1, names);
   const block = node === null || range.to > node.to ? null : blockBeginning(state, state.doc.lineAt(node.from));
@@ -164,8 +164,8 @@ function blockBeginning(state: EditorState, line: Line): FencedBlock | null {
 }
 
 /** Returns the range of all changes in the old text, and in the new one. */
-function changedRanges({ changes }: Transaction): [SourceRange, SourceRange] {
-  const ranges: [SourceRange, SourceRange][] = [];
+function changedRanges({ changes }: Transaction): [TextRange, TextRange] {
+  const ranges: [TextRange, TextRange][] = [];
   changes.iterChangedRanges((from, to, newFrom, newTo) => {
     const [first] = ranges;
     ranges.push([
@@ -176,4 +176,4 @@ function changedRanges({ changes }: Transaction): [SourceRange, SourceRange] {
   return ranges.at(-1) ?? [nothing, nothing];
 }
 
-const nothing: SourceRange = { from: 0, to: 0 };
+const nothing: TextRange = { from: 0, to: 0 };

@@ -4,15 +4,15 @@
  */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { isOneOf, nameOf, underlinedHeadings, type NodeName, type NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { closest, contains, nodeAround, intersectRanges } from './nodes.ts';
 import { commentMarksOf, isCommentBlock } from './pairs.ts';
 import { parsedNoteOf } from './syntax.ts';
 import { cellsOf } from './table-cells.ts';
 
-export interface Frame extends SourceRange {
+export interface Frame extends TextRange {
   readonly name: NodeName;
   readonly first: Line;
   readonly last: Line;
@@ -43,7 +43,7 @@ export function underlineOf(state: EditorState, { from, text }: Line): SyntaxNod
 }
 
 /** The lines between the fences. The text of a comment can also share a line with its marks. */
-export function contentOf(state: EditorState, { name, from, to, first, last }: Frame): SourceRange | null {
+export function contentOf(state: EditorState, { name, from, to, first, last }: Frame): TextRange | null {
   if (name === 'Table' || first.from === last.from) return null;
   const hasText = (start: number, end: number): boolean =>
     name === 'Comment' && /[^\s>]/.test(state.sliceDoc(start, end));
@@ -56,7 +56,7 @@ export function contentOf(state: EditorState, { name, from, to, first, last }: F
 }
 
 /** Returns the editable ranges in one line of a frame: cells, a language name, code or a comment. */
-export function editableRangesOf(state: EditorState, frame: Frame, line: Line): SourceRange[] {
+export function editableRangesOf(state: EditorState, frame: Frame, line: Line): TextRange[] {
   if (frame.name === 'Table') {
     return line.number === frame.first.number + 1 ? [] : cellsOf(state, line).map(({ shown }) => shown);
   }
@@ -74,7 +74,7 @@ export function editableRangesOf(state: EditorState, frame: Frame, line: Line): 
 }
 
 /** Whether a range covers all of a frame's visible content. */
-export function coversFrame(state: EditorState, frame: Frame, range: SourceRange): boolean {
+export function coversFrame(state: EditorState, frame: Frame, range: TextRange): boolean {
   if (frame.name !== 'Table') return contains(range, frame);
   const from = cellsOf(state, frame.first)[0]?.from ?? frame.from;
   return contains(range, { from, to: cellsOf(state, frame.last).at(-1)?.to ?? frame.to });
@@ -89,9 +89,9 @@ export function coversFrame(state: EditorState, frame: Frame, range: SourceRange
 export function deletableRangesOf(
   state: EditorState,
   frame: Frame,
-  range: SourceRange,
+  range: TextRange,
   isReplaced: boolean,
-): SourceRange[] {
+): TextRange[] {
   if (frame.name !== 'Table') {
     const content = contentOf(state, frame);
     const inText = (at: number): number => Math.max(at, lineMarksAt(state, at).textFrom);

@@ -1,5 +1,5 @@
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { frameAt, editableRangesOf } from './frames.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { contains, isInCode, intersectRanges, subtractRanges } from './nodes.ts';
@@ -11,7 +11,7 @@ import { marksOf, textOf, type Pair } from './pairs.ts';
  *
  *     '‸- a⏎- b‸' Mod-b → '- **‸a**⏎- **b‸**'
  */
-export function inlineTexts(state: EditorState, range: SourceRange): SourceRange[] {
+export function inlineTexts(state: EditorState, range: TextRange): TextRange[] {
   const texts = linesBetween(state, range.from, range.to).flatMap((line) => {
     const frame = frameAt(state, line.from);
     if (frame?.name === 'Table' || frame?.name === 'Comment') return editableRangesOf(state, frame, line);
@@ -26,7 +26,7 @@ export function inlineTexts(state: EditorState, range: SourceRange): SourceRange
  *
  *     '‸a [b‸c](x.org)' Mod-b → '**‸a** [**b‸**c](x.org)'
  */
-export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+export function nestedParts(range: TextRange, pairs: readonly Pair[]): TextRange[] {
   const { from, to } = range;
   for (const pair of pairs) {
     const text = textOf(pair);
@@ -48,7 +48,7 @@ export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceR
  *
  *     '`a‸b‸c`' Mod-b → '**‸`abc`‸**'
  */
-export function expandToAtomicSpans(range: SourceRange, pairs: readonly Pair[]): SourceRange {
+export function expandToAtomicSpans(range: TextRange, pairs: readonly Pair[]): TextRange {
   const cutAt = (at: number): Pair | undefined =>
     pairs.find(({ kind, from, to }) => kind !== 'style' && kind !== 'wrapper' && from < at && at < to);
   return { from: cutAt(range.from)?.from ?? range.from, to: cutAt(range.to)?.to ?? range.to };

@@ -1,6 +1,7 @@
 /** The styles of typed and pasted text. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
-import { ParsedNote, type SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
+import { ParsedNote } from '../parsed-note.ts';
 import { hasLineBreak, type KeyEdit } from './key-edit.ts';
 import { contains } from './nodes.ts';
 import { pairsIn, styleOf, textOf, type Pair } from './pairs.ts';
@@ -12,7 +13,7 @@ import { typingState } from './typing-state.ts';
  *
  *     '**a‸c**' Paste:"**b**" → '**ab‸c**'
  */
-export function adoptPastedPairs(rewrite: Rewrite, inserted: SourceRange): void {
+export function adoptPastedPairs(rewrite: Rewrite, inserted: TextRange): void {
   const text = rewrite.doc.sliceString(inserted.from, inserted.to);
   const isInText = rewrite.pairs.every((pair) => ['style', 'wrapper'].includes(pair.kind) || !contains(pair, inserted));
   if (rewrite.pairs.length === 0 || !isInText) return;
@@ -36,7 +37,7 @@ export function adoptPastedPairs(rewrite: Rewrite, inserted: SourceRange): void 
 export function applyStyles(
   state: EditorState,
   rewrite: Rewrite,
-  inserted: SourceRange,
+  inserted: TextRange,
   edit: KeyEdit,
 ): readonly string[] {
   const { styles } = state.field(typingState);
@@ -58,7 +59,7 @@ export function applyStyles(
  *
  *     '**a‸**' " b" → '**a b‸**'
  */
-function continuePairs(rewrite: Rewrite, inserted: SourceRange, styles: readonly string[]): readonly string[] {
+function continuePairs(rewrite: Rewrite, inserted: TextRange, styles: readonly string[]): readonly string[] {
   const line = rewrite.doc.lineAt(inserted.from);
   let from = line.from + line.text.slice(0, inserted.from - line.from).trimEnd().length;
   let missing = styles;

@@ -1,6 +1,6 @@
 /** Adapts typed or pasted text to the line where it is inserted. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { contentOf, frameAt, editableRangesOf, type Frame } from './frames.ts';
 import { endsWithHardBreak } from './hard-breaks.ts';
 import {
@@ -23,7 +23,7 @@ export interface Insertion {
   /** Text to insert after the cursor. */
   readonly after?: string;
   /** Existing line markers that the text replaces with its own. */
-  readonly replaces?: SourceRange;
+  readonly replaces?: TextRange;
 }
 
 /** `isPasted` means that the text's lines still need the markers of the enclosing quote or list. */

@@ -22,7 +22,7 @@
  */
 import { EditorState } from '@codemirror/state';
 import type { Extension, Transaction, TransactionSpec } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { addedEscapes, setEscapes } from './added-escapes.ts';
 import { keepBackslashes, undoubleBackslashes } from './backslashes.ts';
 import { keepClosingMark, typeOverClosingMark } from './closing-marks.ts';
@@ -108,12 +108,12 @@ function resultOf(
 }
 
 /** New text takes the place of the first removed part, unless that part is in a later line. */
-function startOfRemoval(state: EditorState, range: SourceRange, [first]: readonly SourceRange[]): number {
+function startOfRemoval(state: EditorState, range: TextRange, [first]: readonly TextRange[]): number {
   return first === undefined || first.from > state.doc.lineAt(range.from).to ? range.from : first.from;
 }
 
 /** A fully removed line loses its marks too, so the new text needn't be adapted to them. */
-function removesWholeLine(state: EditorState, parts: readonly SourceRange[], position: number): boolean {
+function removesWholeLine(state: EditorState, parts: readonly TextRange[], position: number): boolean {
   const line = state.doc.lineAt(position);
   return line.length > 0 && parts.some((part) => contains(part, line));
 }
@@ -138,7 +138,7 @@ function withinLines(state: EditorState, edit: KeyEdit): KeyEdit {
  *
  *     '- a⏎  ‸b' Backspace → '- a‸b'
  */
-function outsideOfLineMarks(state: EditorState, { from, to, event }: KeyEdit): SourceRange {
+function outsideOfLineMarks(state: EditorState, { from, to, event }: KeyEdit): TextRange {
   const { line, textFrom } = lineMarksAt(state, to);
   if (event !== 'delete.backward' || from < line.from) return { from, to };
   return { from: to > textFrom ? Math.max(from, textFrom) : Math.max(0, line.from - 1), to };
@@ -150,7 +150,7 @@ function outsideOfLineMarks(state: EditorState, { from, to, event }: KeyEdit): S
  *     'a‸ **b‸** c' Backspace → 'a‸ c'
  *     'a&amp;‸b' Backspace → 'a‸b'
  */
-function withMarksOfPairs(state: EditorState, { from, to }: SourceRange, { text }: KeyEdit): SourceRange {
+function withMarksOfPairs(state: EditorState, { from, to }: TextRange, { text }: KeyEdit): TextRange {
   if (isJustTyped(state, to)) return { from, to };
   for (const pair of pairsAround(state, to).reverse()) {
     if (pair.kind === 'symbol' && from === to) from = pair.to;
@@ -163,7 +163,7 @@ function withMarksOfPairs(state: EditorState, { from, to }: SourceRange, { text 
 }
 
 /** Returns the pairs that the edit must keep whole: those near the ends of the range, unless the person edits their marks. */
-function pairsNear(state: EditorState, range: SourceRange, edit: KeyEdit): Pair[] {
+function pairsNear(state: EditorState, range: TextRange, edit: KeyEdit): Pair[] {
   const first = pairsBeside(state, range.from);
   const isNew = ({ from }: Pair): boolean => first.every((each) => each.from !== from);
   const last = range.from === range.to ? [] : pairsBeside(state, range.to).filter(isNew);
@@ -189,13 +189,13 @@ function pairsBeside(state: EditorState, at: number): Pair[] {
  *     '‸' "**a**" Backspace → '**a*‸'
  *     '[a](x.org‸)' Backspace → '[a](x.or‸)'
  */
-function editsMarksOf(state: EditorState, pair: Pair, range: SourceRange): boolean {
+function editsMarksOf(state: EditorState, pair: Pair, range: TextRange): boolean {
   const address = addressOf(pair);
   return isJustTyped(state, pair.to) || (address !== null && contains(address, range));
 }
 
 /** Removes `parts` except for the marks of pairs, and inserts the text. Returns the range of the text. */
-function replace(rewrite: Rewrite, parts: readonly SourceRange[], insertion: Insertion, edit: KeyEdit): SourceRange {
+function replace(rewrite: Rewrite, parts: readonly TextRange[], insertion: Insertion, edit: KeyEdit): TextRange {
   const { text, after = '', replaces } = insertion;
   rewrite.pairs = rewrite.pairs.filter((pair) => !parts.some((part) => contains(part, pair)));
   const mayBecomeMark = markCharacter.test(text) && edit.from === edit.to;
@@ -216,8 +216,8 @@ function replace(rewrite: Rewrite, parts: readonly SourceRange[], insertion: Ins
  *
  *     'a **b‸**‸' Backspace → 'a b‸'
  */
-function pairsWithMarkIn(pairs: readonly Pair[], parts: readonly SourceRange[]): Pair[] {
-  const overlaps = ({ from, to }: SourceRange): boolean => parts.some((part) => part.from < to && from < part.to);
+function pairsWithMarkIn(pairs: readonly Pair[], parts: readonly TextRange[]): Pair[] {
+  const overlaps = ({ from, to }: TextRange): boolean => parts.some((part) => part.from < to && from < part.to);
   return pairs.filter((pair) => marksOf(pair).some(overlaps));
 }
 
@@ -236,7 +236,7 @@ function outsideOfMarks(pairs: readonly Pair[], { at, text }: Insertion): number
 }
 
 /** Returns where to put the cursor, as a position in the text before the change. */
-function cursorAfterRemoval(state: EditorState, parts: readonly SourceRange[], { from, event }: KeyEdit): number {
+function cursorAfterRemoval(state: EditorState, parts: readonly TextRange[], { from, event }: KeyEdit): number {
   const [first, second] = parts;
   const isKey = event === 'delete.forward' || event === 'delete.backward';
   if (first === undefined) return isKey ? state.selection.main.head : from;

@@ -1,8 +1,8 @@
 import { Transaction } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 
 /** The raw change requested by a keystroke, before any rules apply: `text` replaces the range. */
-export interface KeyEdit extends SourceRange {
+export interface KeyEdit extends TextRange {
   readonly text: string;
   /** The user event of CodeMirror, such as `input.type` or `delete.backward`. */
   readonly event: string;

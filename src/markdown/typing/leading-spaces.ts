@@ -1,7 +1,7 @@
 /** Leading spaces are significant in Markdown. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { underlinedHeadings } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { frameAt } from './frames.ts';
 import { isBlank, itemAround, lineMarksAt, linesBetween } from './line-marks.ts';
 import { nodeAround } from './nodes.ts';
@@ -33,7 +33,7 @@ const maxSpaces = 3;
  *     '[^1]: a⏎⏎⏎    ‸b' Backspace → '[^1]: a⏎⏎    ‸b'
  *     '- a⏎  - b⏎⏎‸⏎    c' Delete → '- a⏎  - b⏎⏎    ‸c'
  */
-export function keepParagraph(state: EditorState, rewrite: Rewrite, range: SourceRange): void {
+export function keepParagraph(state: EditorState, rewrite: Rewrite, range: TextRange): void {
   const { line, outer, marker, textFrom } = lineMarksAt(state, range.from);
   const spaces = spacesBeforeText(rewrite, textFrom);
   if (spaces === null || spaces.to - spaces.from <= maxSpaces) return;
@@ -51,7 +51,7 @@ export function keepParagraph(state: EditorState, rewrite: Rewrite, range: Sourc
 }
 
 /** Returns the text's leading spaces after the rewrite, or null if there are none or the line's marks have changed. */
-function spacesBeforeText({ changes, doc }: Rewrite, textFrom: number): SourceRange | null {
+function spacesBeforeText({ changes, doc }: Rewrite, textFrom: number): TextRange | null {
   const from = changes.mapPos(textFrom, -1);
   const count = doc.sliceString(from, doc.lineAt(from).to).search(/\S/);
   return count > 0 && changes.touchesRange(textFrom - 1) === false ? { from, to: from + count } : null;

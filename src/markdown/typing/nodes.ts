@@ -1,7 +1,8 @@
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { boxNodes, headingNodes, isOneOf, kindOf, permits, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
-import { linkTextOf, type SourceRange } from '../parsed-note.ts';
+import { linkTextOf } from '../parsed-note.ts';
 import { syntaxTree } from './syntax.ts';
 
 /** Returns the innermost node at a position that has one of the names. */
@@ -25,21 +26,21 @@ export function closest(node: SyntaxNode | null, names: NodeNames): SyntaxNode |
  */
 export const isParsed = (state: EditorState, position: number): boolean => syntaxTree(state).length >= position;
 
-export const contains = (outer: SourceRange, { from, to }: SourceRange): boolean =>
+export const contains = (outer: TextRange, { from, to }: TextRange): boolean =>
   outer.from <= from && to <= outer.to;
 
-export const clamp = (position: number, { from, to }: SourceRange): number => Math.max(from, Math.min(to, position));
+export const clamp = (position: number, { from, to }: TextRange): number => Math.max(from, Math.min(to, position));
 
 /** Returns the parts of `spans` that lie in `range`. */
-export function intersectRanges(range: SourceRange, spans: readonly SourceRange[]): SourceRange[] {
+export function intersectRanges(range: TextRange, spans: readonly TextRange[]): TextRange[] {
   return spans
     .map(({ from, to }) => ({ from: Math.max(from, range.from), to: Math.min(to, range.to) }))
     .filter(({ from, to }) => from < to);
 }
 
 /** Returns the parts of `range` that lie in none of `holes`. */
-export function subtractRanges(range: SourceRange, holes: readonly SourceRange[]): SourceRange[] {
-  const parts: SourceRange[] = [];
+export function subtractRanges(range: TextRange, holes: readonly TextRange[]): TextRange[] {
+  const parts: TextRange[] = [];
   let { from } = range;
   for (const hole of intersectRanges(range, holes).sort((one, other) => one.from - other.from)) {
     if (from < hole.from) parts.push({ from, to: hole.from });

@@ -1,7 +1,7 @@
 /** Finds valid positions for comment marks. */
 import type { EditorState } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { inlineTexts, expandToAtomicSpans } from './inline-text.ts';
 import { nodeAround, subtractRanges } from './nodes.ts';
@@ -9,7 +9,7 @@ import { addressOf, moveOutsidePairs, pairsAround } from './pairs.ts';
 import { moveOutsideMarks } from './runs.ts';
 
 /** Trims a range to its first and last commentable text. Returns null if it is empty or contains only code or formulas. */
-export function passageIn(state: EditorState, range: SourceRange): SourceRange | null {
+export function passageIn(state: EditorState, range: TextRange): TextRange | null {
   const texts = inlineTexts(state, range)
     .flatMap((text) => withoutBlockMarks(state, text))
     .filter((text) => takesComments(state, text));
@@ -24,7 +24,7 @@ export function passageIn(state: EditorState, range: SourceRange): SourceRange |
  * Removes block syntax from a range. Line markers not yet followed by a space, and a heading's closing `#`s, would
  * otherwise count as text.
  */
-function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[] {
+function withoutBlockMarks(state: EditorState, text: TextRange): TextRange[] {
   const names: NodeNames = ['CalloutMark', 'FootnoteLabel', 'TaskMarker', 'ListMark', 'HeaderMark'];
   const marks = [nodeAround(state, text.from, 1, names), nodeAround(state, text.to, -1, names)];
   return subtractRanges(
@@ -34,14 +34,14 @@ function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[]
 }
 
 /** Whether comment marks can go here. One before a link definition or a block's `%%` would turn it into a paragraph. */
-function takesComments(state: EditorState, { from, to }: SourceRange): boolean {
+function takesComments(state: EditorState, { from, to }: TextRange): boolean {
   const node = nodeAround(state, from, 1, ['LinkReference', 'Comment']);
   const isBlock = node !== null && (node.name !== 'Comment' || state.doc.lineAt(node.from).to < node.to);
   return !isBlock && withoutCriticMarks(state.sliceDoc(from, to)).trim() !== '';
 }
 
 /** Moves a passage's edge out of any URL, attachment, tag, code or formula, which can only be commented on as a whole. */
-function edgeAt(state: EditorState, position: number, side: keyof SourceRange): number {
+function edgeAt(state: EditorState, position: number, side: keyof TextRange): number {
   const pairs = pairsAround(state, position);
   const link = pairs.find(
     (pair) => pair.close.includes('](attachments/') || position >= (addressOf(pair)?.from ?? Infinity),

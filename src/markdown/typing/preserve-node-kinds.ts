@@ -10,8 +10,8 @@
  */
 import { EditorState, Transaction } from '@codemirror/state';
 import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { headingNodes, isOneOf, itemsAndQuotes, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { frameAt, underlineOf } from './frames.ts';
 import { blankLineOf, isBlank, lineMarksAt } from './line-marks.ts';
 import { continuesWord, isParsed, isTextKey, nodeAround } from './nodes.ts';
@@ -76,7 +76,7 @@ function repairOf(
 }
 
 /** A replaced range, and the number of lines of the new text. */
-type ChangedRange = SourceRange & { readonly lines: number };
+type ChangedRange = TextRange & { readonly lines: number };
 
 /**
  * A command with more changes than this is trusted to get its own lines right, so only the lines after them all are

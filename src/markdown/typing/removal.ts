@@ -3,13 +3,13 @@
  * explains the examples.
  */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { contentOf, coversFrame, frameAt, deletableRangesOf, type Frame } from './frames.ts';
 import { isBlank, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
 
 /** Returns the parts of `range` to remove, in order. With `isReplaced`, new text will replace the first part. */
-export function removalOf(state: EditorState, range: SourceRange, isReplaced: boolean): SourceRange[] {
+export function removalOf(state: EditorState, range: TextRange, isReplaced: boolean): TextRange[] {
   let { from, to } = range;
   for (const frame of [frameAt(state, from), frameAt(state, to)]) {
     if (frame === null) continue;
@@ -28,7 +28,7 @@ export function removalOf(state: EditorState, range: SourceRange, isReplaced: bo
  *
  *     'a‸b⏎```⏎c‸d⏎```' Backspace → 'a‸⏎```⏎d⏎```'
  */
-function removalAround(state: EditorState, frame: Frame, range: SourceRange, isReplaced: boolean): SourceRange[] {
+function removalAround(state: EditorState, frame: Frame, range: TextRange, isReplaced: boolean): TextRange[] {
   const { from, to } = range;
   const { first, last } = frame;
   const content = contentOf(state, frame);
@@ -45,14 +45,14 @@ function removalAround(state: EditorState, frame: Frame, range: SourceRange, isR
 }
 
 /** The line break before a frame is only deleted along with a whole line. */
-function removalAbove(state: EditorState, { first }: Frame, from: number, isReplaced: boolean): SourceRange[] {
+function removalAbove(state: EditorState, { first }: Frame, from: number, isReplaced: boolean): TextRange[] {
   const { line, textFrom } = lineMarksAt(state, from);
   if (from <= textFrom && !isReplaced) return [{ from: line.from, to: first.from }];
   return removalOf(state, { from, to: first.from - 1 }, isReplaced);
 }
 
 /** The line break after a frame is only deleted along with whole lines. */
-function removalBelow(state: EditorState, { name, last }: Frame, to: number): SourceRange[] {
+function removalBelow(state: EditorState, { name, last }: Frame, to: number): TextRange[] {
   // Without its blank line, the table would absorb the text below.
   const next = state.doc.lineAt(last.to + 1);
   const from = name === 'Table' && isBlank(next) && to > next.to ? next.to + 1 : next.from;
@@ -71,7 +71,7 @@ function removalBelow(state: EditorState, { name, last }: Frame, to: number): So
  *     '# ‸ab⏎- c‸d' "e" → '# e‸d'
  *     '## ‸ab⏎> c‸d' Backspace → '## ‸d'
  */
-function removalOfLines(state: EditorState, { from, to }: SourceRange, isReplaced: boolean): SourceRange[] {
+function removalOfLines(state: EditorState, { from, to }: TextRange, isReplaced: boolean): TextRange[] {
   const [first, last] = [lineMarksAt(state, from), lineMarksAt(state, to)];
   const start = Math.max(from, first.textFrom);
   const end = Math.max(to, last.textFrom);

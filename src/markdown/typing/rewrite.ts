@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec, EditorState, Text, Transaction } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { IndexedChanges } from '../../text/indexed-changes.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { addedEscapes, mapEscapes } from './added-escapes.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
 import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
@@ -88,7 +88,7 @@ export class Rewrite {
   }
 
   /** Puts marks around texts, which are in order and do not overlap. A cursor at the edge of a text stays inside. */
-  wrap(texts: readonly SourceRange[], { kind, open, close }: Omit<Pair, 'from' | 'to'>): void {
+  wrap(texts: readonly TextRange[], { kind, open, close }: Omit<Pair, 'from' | 'to'>): void {
     const isAtStart = texts.some(({ from }) => from === this.cursor);
     this.change(
       texts.flatMap(({ from, to }) => [
@@ -107,7 +107,7 @@ export class Rewrite {
    *
    *     '**a‸b**' Enter → '**a**⏎**‸b**'
    */
-  split(gap: SourceRange): void {
+  split(gap: TextRange): void {
     for (;;) {
       const [pair] = this.pairs
         .filter((each) => contains(textOf(each), gap))
@@ -130,7 +130,7 @@ export class Rewrite {
   }
 
   /** Moves text to the other side of a mark. A cursor inside it or at its end moves with it. */
-  move({ from, to }: SourceRange, target: number): void {
+  move({ from, to }: TextRange, target: number): void {
     const offset = this.cursor - from;
     const changes = this.change([
       { from, to },

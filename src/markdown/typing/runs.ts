@@ -1,16 +1,16 @@
 /** A run is a sequence of adjacent comment marks. It spans several positions, but looks like one to the user. */
 import type { EditorState } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { criticMarksBetween } from '../note-comments.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import { parsedNoteOf } from './syntax.ts';
 
-export interface MarkRun extends SourceRange {
+export interface MarkRun extends TextRange {
   readonly marks: readonly CriticMark[];
 }
 
 /** Returns the runs in the lines of a range. */
-export function runsInLines(state: EditorState, { from, to }: SourceRange): MarkRun[] {
+export function runsInLines(state: EditorState, { from, to }: TextRange): MarkRun[] {
   const lines = { from: state.doc.lineAt(from).from, to: state.doc.lineAt(to).to };
   const runs: { from: number; to: number; marks: CriticMark[] }[] = [];
   for (const mark of criticMarksBetween(parsedNoteOf(state), lines)) {

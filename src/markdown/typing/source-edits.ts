@@ -1,6 +1,6 @@
 /** The exceptions to `keep-marks.ts`: edits that are meant for the Markdown itself. That file explains the examples. */
 import type { EditorState, Transaction } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { frameAt, type Frame } from './frames.ts';
 import type { KeyEdit } from './key-edit.ts';
 import { lineMarksAt } from './line-marks.ts';
@@ -75,7 +75,7 @@ function editsHeadingMark(state: EditorState, edit: KeyEdit): boolean {
  *
  *     '> [!ti‸] a' "p" → '> [!tip‸] a'
  */
-function editsName(name: SourceRange, edit: KeyEdit): boolean {
+function editsName(name: TextRange, edit: KeyEdit): boolean {
   if (!contains(name, edit)) return false;
   return edit.text === '' ? !contains(edit, name) : /^[\p{L}\p{N}_-]+$/u.test(edit.text);
 }
@@ -87,7 +87,7 @@ function editsName(name: SourceRange, edit: KeyEdit): boolean {
  *     '##‸ a' Backspace → '#‸ a'
  *     '#‸ a' "b" → '# b‸a'
  */
-function editsLevel(level: SourceRange, edit: KeyEdit): boolean {
+function editsLevel(level: TextRange, edit: KeyEdit): boolean {
   if (!contains(level, edit)) return false;
   return edit.text === '' ? !contains(edit, level) : edit.text === '#';
 }
@@ -98,7 +98,7 @@ function editsLevel(level: SourceRange, edit: KeyEdit): boolean {
  *
  *     '[a][hut‸]⏎⏎[hut]: x.org' Backspace → '[a][‸hut‸]⏎⏎[hut]: x.org'
  */
-export function brokenLabel(transaction: Transaction, edit: KeyEdit): SourceRange | null {
+export function brokenLabel(transaction: Transaction, edit: KeyEdit): TextRange | null {
   const { startState } = transaction;
   const link = pairsAround(startState, edit.from).at(-1);
   const label = link?.close.includes('][') === true ? addressOf(link) : null;

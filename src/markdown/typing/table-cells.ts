@@ -1,16 +1,16 @@
 /** The cells of a table as ranges of the text. */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { linesBetween } from './line-marks.ts';
 import { nodeAround } from './nodes.ts';
 
 /** `from` and `to` enclose the text, without the spaces around it. */
-export interface Cell extends SourceRange {
+export interface Cell extends TextRange {
   /** Everything between the pipes. */
-  readonly between: SourceRange;
+  readonly between: TextRange;
   /** Like `between`, without the hidden space next to each pipe. */
-  readonly shown: SourceRange;
+  readonly shown: TextRange;
 }
 
 export interface CellLocation {
@@ -56,7 +56,7 @@ export function cellsOf(state: EditorState, line: Line): Cell[] {
   });
 }
 
-function cellOf({ selection }: EditorState, between: SourceRange, text: string): Cell {
+function cellOf({ selection }: EditorState, between: TextRange, text: string): Cell {
   const spaces = text.trim() === '' ? Math.min(1, text.length) : text.length - text.trimStart().length;
   const from = between.from + spaces;
   // In `|a|`, a typed space is the last character before the pipe. It stays visible while the cursor is after it.

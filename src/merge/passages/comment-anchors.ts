@@ -1,5 +1,6 @@
 /** Finds the text that each unsigned comment is about, and follows it into another version. */
 import { ChangeSet, type ChangeDesc } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { threadsOf } from '../../text/comment-threads.ts';
 import { commonEnds } from '../../notes/text/common-ends.ts';
@@ -15,13 +16,9 @@ const contextLength = 4;
 /** Bounds the characters that `sharedContext` compares on each side. */
 const maxSharedContext = 200;
 
-export interface Range {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** The range is that of the comment's passage, and is empty if it has none. */
-export interface UnsignedComment extends Range {
+export interface UnsignedComment extends TextRange {
   readonly mark: CriticMark;
   /** The text that contains it, without marks. */
   readonly text: string;
@@ -30,7 +27,7 @@ export interface UnsignedComment extends Range {
 export interface MappedComment extends UnsignedComment {
   /** Whether the diff to the other text leaves the passage unchanged. */
   readonly isIntact: boolean;
-  readonly inOtherText: Range;
+  readonly inOtherText: TextRange;
 }
 
 export function unsignedCommentsIn(note: CommentFreeText): UnsignedComment[] {

@@ -3,22 +3,13 @@
  * identical ones are told apart by their passages. Either mistake has a cost: a new comment that is taken for an old one
  * is lost if the other side removed that, and an old one that is taken for new loses the other side's reply.
  */
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
-import {
-  contextOf,
-  mapBothWays,
-  otherOccurrences,
-  passageOf,
-  sharedContext,
-  unsignedCommentsIn,
-  type MappedComment,
-  type Range,
-  type UnsignedComment,
-} from './comment-anchors.ts';
+import { contextOf, mapBothWays, otherOccurrences, passageOf, sharedContext, unsignedCommentsIn, type MappedComment, type UnsignedComment } from './comment-anchors.ts';
 
 type Pair = readonly [UnsignedComment, UnsignedComment];
 /** Decides whether identical comments in two texts are the same comment. */
@@ -106,7 +97,7 @@ function matchingSides(a: UnsignedComment, b: UnsignedComment): number {
 }
 
 /** Adjacent ranges do not overlap, but an empty range overlaps whatever it touches. */
-function overlaps(a: Range, b: Range): boolean {
+function overlaps(a: TextRange, b: TextRange): boolean {
   if (a.from === a.to || b.from === b.to) return a.from <= b.to && b.from <= a.to;
   return a.from < b.to && b.from < a.to;
 }

@@ -3,11 +3,12 @@
  * at the three texts.
  */
 import type { Text } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { areNearlyEqual, wordingOf, type Wording } from './nearly-equal.ts';
-import { paragraphsIn, sectionsOf, sentencesIn, type NoteStatement, type TextSpan } from './statements.ts';
+import { paragraphsIn, sectionsOf, sentencesIn, type NoteStatement } from './statements.ts';
 
 /** The statements of side 0, of side 1, and of the merged text. */
 type Readings = readonly (readonly NoteStatement[])[];
@@ -18,7 +19,7 @@ const costPerCharacter = 20;
 const [rareWords, maxCandidates] = [4, 16];
 
 /** Returns each repetition as the positions of the two sides' copies in `merged`. Sections come first. */
-export function repetitionsIn(merged: Text, sides: PerSide<Text>): PerSide<TextSpan>[] {
+export function repetitionsIn(merged: Text, sides: PerSide<Text>): PerSide<TextRange>[] {
   const partsOf = (readings: Readings, split: (whole: NoteStatement) => NoteStatement[]): Readings =>
     differing(readings.map((list) => list.flatMap(split)));
   const sections = differing([...sides, merged].map(sectionsOf));
@@ -26,7 +27,7 @@ export function repetitionsIn(merged: Text, sides: PerSide<Text>): PerSide<TextS
   return [withSimilarHeadings(sections), sentences].flatMap((readings) => joinNeighbours(twinsIn(readings), merged));
 }
 
-export function overlap(a: TextSpan, b: TextSpan): boolean {
+export function overlap(a: TextRange, b: TextRange): boolean {
   return a.from < b.to && b.from < a.to;
 }
 
@@ -54,14 +55,14 @@ function withSimilarHeadings(sections: Readings): Readings {
   return mayRepeat ? sections.map((list) => list.filter((each) => wordsOf(each).some(isShared))) : [];
 }
 
-function twinsIn([first = [], second = [], merged = []]: Readings): PerSide<TextSpan>[] {
+function twinsIn([first = [], second = [], merged = []]: Readings): PerSide<TextRange>[] {
   const budget = new DiffBudget();
   const length = [...first, ...second, ...merged].reduce((sum, { text }) => sum + text.length, 0);
   if (merged.length < 2 || !budget.spend(costPerCharacter * length)) return [];
   const written = [new WordingIndex(first, budget), new WordingIndex(second, budget)] as const;
   const result = new WordingIndex(merged, budget);
   const paired = new Set<Wording>();
-  return result.wordings.flatMap((one): PerSide<TextSpan>[] => {
+  return result.wordings.flatMap((one): PerSide<TextRange>[] => {
     const [other, ...more] = result.like(one);
     if (other === undefined || paired.has(one) || paired.has(other)) return [];
     // If a side already has the statement twice, its author intended that or has at least seen it.
@@ -75,10 +76,10 @@ function twinsIn([first = [], second = [], merged = []]: Readings): PerSide<Text
 }
 
 /** Repeated sentences that follow each other in both copies are one repetition. */
-function joinNeighbours(pairs: readonly PerSide<TextSpan>[], merged: Text): PerSide<TextSpan>[] {
-  const follows = (a: TextSpan, b: TextSpan): boolean =>
+function joinNeighbours(pairs: readonly PerSide<TextRange>[], merged: Text): PerSide<TextRange>[] {
+  const follows = (a: TextRange, b: TextRange): boolean =>
     a.to <= b.from && /^[\s>]*$/.test(merged.sliceString(a.to, b.from));
-  const joined: PerSide<TextSpan>[] = [];
+  const joined: PerSide<TextRange>[] = [];
   for (const pair of pairs) {
     const last = joined.at(-1);
     const next =

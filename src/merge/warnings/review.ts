@@ -7,6 +7,7 @@ import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { fitWarnings } from '../../notes/text/fit-warnings.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { PerSide } from '../words/sides.ts';
@@ -15,7 +16,6 @@ import { flagDisplacedLines, flagEqualLines, flagLinesInSplits } from './displac
 import { repeatedRange } from './warning-ranges.ts';
 import { warningsOf, collectMergeWarnings } from './merge-warnings.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
-import type { TextSpan } from './statements.ts';
 
 /** The facts about a merge that its finished alignment no longer shows. */
 export interface MergeRecord {
@@ -59,7 +59,7 @@ export function reviewRepetitions(
   const lines = linesOf(merged);
   const editors = edits.flatMap((edit) => edit?.editor ?? []);
   const [warnings, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
-  const marked: TextSpan[] = [];
+  const marked: TextRange[] = [];
   for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text])) {
     const range = repeatedRange(merged.text, copies, marked);
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;

@@ -1,15 +1,12 @@
 /** Splits a note into *statements*: sections and sentences. */
 import type { Text } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { isConflictHeading } from '../../text/second-version.ts';
 import { isEntry } from '../lines/blocks.ts';
 import { endsWithPunctuation, isBlank, isFence, isHeading, isRow, splitMarker } from '../words/line-syntax.ts';
 
-export interface TextSpan {
-  readonly from: number;
-  readonly to: number;
-}
 
-export interface NoteStatement extends TextSpan {
+export interface NoteStatement extends TextRange {
   readonly text: string;
   /** An `entry` is an item, a row, or other words that do not end like a sentence. */
   readonly type: 'section' | 'prose' | 'entry';

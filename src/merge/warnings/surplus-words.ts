@@ -8,15 +8,15 @@
  */
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { quotesIn } from '../passages/quotes.ts';
 import { resultLines, type AlignedLines } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { differing } from './repetitions.ts';
-import type { TextSpan } from './statements.ts';
 
-interface SuspectLine extends TextSpan {
+interface SuspectLine extends TextRange {
   readonly words: WordBag;
 }
 
@@ -29,7 +29,7 @@ export function linesWithSurplusWords(
   alignment: AlignedLines,
   merged: StampedNote,
   budget: DiffBudget,
-): PerSide<TextSpan>[] {
+): PerSide<TextRange>[] {
   let surplus = surplusWords(alignment, merged);
   if (surplus.size === 0) return [];
   const places = new Map(resultLines(alignment.places).map(({ line, place }) => [line.id, place]));

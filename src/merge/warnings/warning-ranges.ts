@@ -1,6 +1,7 @@
 /** Chooses the range that a merge warning covers, so that a single choice resolves it. */
 import type { Text } from '@codemirror/state';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { MergeWarningReason } from '../../text/warning-reasons.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
@@ -9,9 +10,8 @@ import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/si
 import type { MergeWarningLocation } from './warning-locations.ts';
 import { findSuspectSentences } from './suspect-sentences.ts';
 import { overlap } from './repetitions.ts';
-import type { TextSpan } from './statements.ts';
 
-export interface MergeWarningRange extends TextSpan {
+export interface MergeWarningRange extends TextRange {
   readonly reason: MergeWarningReason;
   /** The places from which each side's author is taken. */
   readonly places: PerSide<LinePlace>;
@@ -53,7 +53,7 @@ export class MergeWarningRanges {
     return { reason: reason ?? 'merged', from, to: from + text.length, places: [place, place], texts: versions };
   }
 
-  ofRepetition(copies: PerSide<TextSpan>, flagged: readonly TextSpan[]): MergeWarningRange | null {
+  ofRepetition(copies: PerSide<TextRange>, flagged: readonly TextRange[]): MergeWarningRange | null {
     const [first, second] = copies.map(({ from }) => this.#places[this.#text.lineAt(from).number - 1]);
     if (first === undefined || second === undefined) return null;
     return { ...repeatedRange(this.#text, copies, flagged), places: [first, second] };
@@ -102,8 +102,8 @@ export class MergeWarningRanges {
  */
 export function repeatedRange(
   merged: Text,
-  copies: PerSide<TextSpan>,
-  flagged: readonly TextSpan[],
+  copies: PerSide<TextRange>,
+  flagged: readonly TextRange[],
 ): Omit<MergeWarningRange, 'places'> {
   const upperSide = copies[0].from < copies[1].from ? 0 : 1;
   const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
@@ -122,6 +122,6 @@ export function repeatedRange(
   return { ...common, from: upper.from, texts: mapSides((side) => (side === upperSide ? withUpper : withLower)) };
 }
 
-function fillsLines(merged: Text, { from, to }: TextSpan): boolean {
+function fillsLines(merged: Text, { from, to }: TextRange): boolean {
   return merged.lineAt(from).from === from && merged.lineAt(to).to === to;
 }

@@ -1,12 +1,12 @@
 import type { ChangeDesc, Text } from '@codemirror/state';
 import type { WrittenLink } from '../../markdown/note-contents.ts';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { walkRevisions, type VersionHistory } from '../../notes/revisions/versions.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { isLogWriter } from '../../notes/stamps/version-vector.ts';
 import type { NoteView } from '../../notes/state/note.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { titleKey } from '../../notes/text/tags-and-links.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { limits, type NoteId, type NoteTitles } from '../../notes/types.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import { linkTargets, pastRenames, type LinkOwner, type PastRename } from '../../text/link-owners.ts';
@@ -145,8 +145,8 @@ function lastChangeAt({ text, runs }: StampedNote, position: number): WritingTim
  * Returns the revision that wrote a range, if its line was changed again in a later one, at `lineIndex`. Otherwise the
  * line's stamp is more precise.
  */
-function revisionBefore(past: VersionHistory, written: SourceRange, lineIndex: number): WritingTime | null {
-  let range: SourceRange | null = written;
+function revisionBefore(past: VersionHistory, written: TextRange, lineIndex: number): WritingTime | null {
+  let range: TextRange | null = written;
   let nextIndex = Infinity;
   for (const { revision, after, before, back } of walkRevisions(past)) {
     range = sameText(range, after, before, back);
@@ -158,7 +158,7 @@ function revisionBefore(past: VersionHistory, written: SourceRange, lineIndex: n
 }
 
 /** Maps a range from one text to another. Returns null if it has changed. */
-function sameText(range: SourceRange, text: Text, other: Text, changes: ChangeDesc): SourceRange | null {
+function sameText(range: TextRange, text: Text, other: Text, changes: ChangeDesc): TextRange | null {
   const [from, to] = [changes.mapPos(range.from, 1), changes.mapPos(range.to, -1)];
   return from < to && other.sliceString(from, to) === text.sliceString(range.from, range.to) ? { from, to } : null;
 }

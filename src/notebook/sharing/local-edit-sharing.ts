@@ -2,6 +2,7 @@ import { ChangeSet, type Text } from '@codemirror/state';
 import { isAtTag } from '../../markdown/tags/tag-at-cursor.ts';
 import { isWithin } from '../../markdown/tags/tag-names.ts';
 import { findTagOccurrences, type TagOccurrence } from '../../markdown/tags/tag-occurrences.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { Emitter } from '../../system/emitter.ts';
@@ -170,7 +171,7 @@ function isInserted({ range }: TagOccurrence, changes: ChangeSet): boolean {
 }
 
 function withoutDeleted(text: Text, changes: ChangeSet): Text {
-  const deletions: { readonly from: number; readonly to: number }[] = [];
+  const deletions: TextRange[] = [];
   changes.iterChangedRanges((from, to) => to > from && deletions.push({ from, to }));
   return deletions.length === 0 ? text : ChangeSet.of(deletions, text.length).apply(text);
 }

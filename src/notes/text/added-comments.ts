@@ -1,6 +1,7 @@
 // The state machine depends on this file from feature level 7 on, so changing its results requires a new level.
 import type { ChangeSet } from '@codemirror/state';
 import { mayHaveCriticMarks, passageEnd, signaturePattern } from './critic-marks.ts';
+import type { TextRange } from './text-range.ts';
 
 const anySignature = new RegExp(signaturePattern, 'g');
 const passageMark = /\{==|==\}/g;
@@ -35,7 +36,7 @@ export function repeatsComment(changes: ChangeSet, comments: ReadonlySet<string>
  * end could pair with the other's start.
  */
 export function overlapsNewThread(changes: ChangeSet, other: ChangeSet): boolean {
-  const passages: { from: number; to: number }[] = [];
+  const passages: TextRange[] = [];
   const starts: number[] = [];
   changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     for (const [mark] of inserted.toString().matchAll(passageMark)) {

@@ -1,25 +1,22 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
 import type { ChangeSet, Text } from '@codemirror/state';
+import type { TextRange } from './text-range.ts';
 
-interface DeletedRange {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** Returns the deleted and replaced parts of the text before the changes, in order. */
-export function deletedRanges(changes: ChangeSet): DeletedRange[] {
-  const deleted: DeletedRange[] = [];
+export function deletedRanges(changes: ChangeSet): TextRange[] {
+  const deleted: TextRange[] = [];
   changes.desc.iterChangedRanges((from, to) => void (from < to && deleted.push({ from, to })));
   return deleted;
 }
 
 /** Whether the range contains whitespace or directly follows it. Correcting the last letters of a word does neither. */
-export function includesWordStart({ from, to }: DeletedRange, text: Text): boolean {
+export function includesWordStart({ from, to }: TextRange, text: Text): boolean {
   return from === 0 || /[ \t\n]/.test(text.sliceString(from - 1, to));
 }
 
 /** Whether `changes` overlaps or is adjacent to any of the sorted ranges. */
-export function touchesAny(changes: ChangeSet, ranges: readonly DeletedRange[]): boolean {
+export function touchesAny(changes: ChangeSet, ranges: readonly TextRange[]): boolean {
   let next = 0;
   let touches = false;
   changes.desc.iterChangedRanges((from, to) => {

@@ -2,6 +2,7 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import { touchesAny } from './deleted-ranges.ts';
 import type { Splice } from './splices.ts';
+import type { TextRange } from './text-range.ts';
 
 /**
  * Matches the letters of a word in a script with spaces. The ranges are spelled out, because Unicode properties differ
@@ -27,7 +28,7 @@ export function touchesEditedWord(
   // As a change, all the words can be mapped in linear time.
   let words = ChangeSet.of(splices, text.length);
   for (const edit of missed.toReversed()) {
-    const written: { from: number; to: number }[] = [];
+    const written: TextRange[] = [];
     edit.changes.desc.iterChangedRanges((_fromA, _toA, from, to) => void written.push({ from, to }));
     if (touchesAny(words, written)) return true;
     words = words.map(edit.changes.invertedDesc);

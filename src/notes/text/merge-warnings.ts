@@ -6,6 +6,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { Hasher } from '../encoding/hash128.ts';
 import type { EditorId } from '../types.ts';
+import type { TextRange } from './text-range.ts';
 import { surrogateSafeLength } from './unicode.ts';
 
 export interface MergeWarning {
@@ -166,7 +167,7 @@ function placeAfter(
   { from: start, text }: MergeWarning,
   changes: ChangeSet,
   insertions: readonly Insertion[],
-): { readonly from: number; readonly to: number } | null {
+): TextRange | null {
   if (start === null || start + text.length > changes.length) return null;
   const end = start + text.length;
   let keptLength = 0;

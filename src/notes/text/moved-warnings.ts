@@ -5,13 +5,10 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { mayHaveCriticMarks } from './critic-marks.ts';
 import { mapWarnings, truncateWarning, type MergeWarning } from './merge-warnings.ts';
+import type { TextRange } from './text-range.ts';
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
-}
 
-interface Sentence extends Range {
+interface Sentence extends TextRange {
   readonly words: readonly string[];
 }
 
@@ -47,10 +44,10 @@ export function followWarnings<Each extends MergeWarning>(
 }
 
 /** Returns the consecutive sentences of one run that are most like `sought`, or null if none are similar enough. */
-function bestMatch(sought: readonly Sentence[], runs: readonly (readonly Sentence[])[]): Range | null {
+function bestMatch(sought: readonly Sentence[], runs: readonly (readonly Sentence[])[]): TextRange | null {
   const words = sought.flatMap((each) => each.words);
   const known = new Set(words);
-  let best: (Range & { readonly likeness: number }) | null = null;
+  let best: (TextRange & { readonly likeness: number }) | null = null;
   for (const run of runs) {
     const hits = run.map((each) => each.words.filter((one) => known.has(one)).length);
     const count = Math.min(sought.length, run.length);

@@ -9,6 +9,7 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import { mapAuthors, type WithAuthors } from './edit-authors.ts';
+import type { TextRange } from './text-range.ts';
 
 export interface Edit extends WithAuthors {
   readonly changes: ChangeSet;
@@ -64,15 +65,11 @@ function acceptedAfter(accepted: Edit, edit: Edit): ChangeSet {
   return withoutCommonReplacements(exchange, ChangeSet.of(unmoved, newLength));
 }
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
-}
 
-interface Replacement extends Range {
+interface Replacement extends TextRange {
   readonly insert: Text;
   /** The range of `insert` in the resulting text. */
-  readonly made: Range;
+  readonly made: TextRange;
 }
 
 function withoutCommonReplacements(changes: ChangeSet, others: ChangeSet): ChangeSet {

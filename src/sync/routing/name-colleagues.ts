@@ -1,6 +1,7 @@
 /** A colleague's change that arrives as a whole version, in a draft or a snapshot, carries no name. Its lines still tell. */
 import { ChangeSet } from '@codemirror/state';
 import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
@@ -33,7 +34,7 @@ function lastLoggedEditor(
   const [committed, version = 0] = [notes.find(note)?.stamped() ?? null, notes.document(note)?.version];
   const index = committed === null ? -1 : linesOf(committed).findIndex(({ id }) => id === lineId);
   if (committed === null || index < 0) return undefined;
-  let { from, to }: { from: number; to: number } = committed.text.line(index + 1);
+  let { from, to }: TextRange = committed.text.line(index + 1);
   const edits = notes.find(note)?.history(Math.max(0, version - maxSearchedEdits)) ?? [];
   for (const { editor, changes } of edits.toReversed()) {
     const back = ChangeSet.fromJSON(changes).invertedDesc;

@@ -9,7 +9,8 @@ import { stampWhole, type StampedNote } from '../../notes/stamps/stamped-note.ts
 import { applyStep } from '../../notes/stamps/steps.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { contestedWords, wordsReplacedByBoth, type ContestedWords } from '../../text/contested-words.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
+import { contestedWords, wordsReplacedByBoth } from '../../text/contested-words.ts';
 import { isConflictHeading, type VersionAuthor } from '../../text/second-version.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { limits, type EditorId } from '../../notes/types.ts';
@@ -24,7 +25,7 @@ export interface ConflictAuthors {
 type BlendSide = 'theirs' | 'own';
 
 /** A range of the rebased text, with the words that the base and each side had there. */
-interface Blend extends ContestedWords, Readonly<Record<BlendSide | 'base', string>> {}
+interface Blend extends TextRange, Readonly<Record<BlendSide | 'base', string>> {}
 
 /** Each line needs a merge of the whole note. Any further ones get a merge warning instead. */
 const maxLines = 4;
@@ -80,7 +81,7 @@ function blendsOf({ base, own, theirs, rebased }: RebasedEdits, present: Text): 
 }
 
 /** An editor sends its original edits again with each batch, but they need only one conflict. */
-function isInConflict({ from, to }: ContestedWords, text: Text): boolean {
+function isInConflict({ from, to }: TextRange, text: Text): boolean {
   const [above, below] = [Math.max(1, text.lineAt(from).number - 1), Math.min(text.lines, text.lineAt(to).number + 1)];
   return [...text.iterLines(above, below + 1)].some(isConflictHeading);
 }
@@ -125,7 +126,7 @@ function mergeBlends(
  *
  *     Bring 3[ cups.⏎> **Bo · 2026-03-14 09:30**⏎> Bring ]2 cups.[⏎]
  */
-function splitLine(rest: ContestedWords, present: Text, merged: Text): Splice[] {
+function splitLine(rest: TextRange, present: Text, merged: Text): Splice[] {
   const end = merged.length - (present.length - rest.to);
   const isSameAround =
     end >= rest.from &&

@@ -1,9 +1,9 @@
 import type { ChangeSet, Text } from '@codemirror/state';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 
 /** A recent edit that can strand a comment if it crosses another client's edit at the same place. */
-export interface Crossing extends SourceRange {
+export interface Crossing extends TextRange {
   readonly type: 'line-deleted' | 'comment-added';
   readonly clientId: string;
 }
@@ -26,7 +26,7 @@ export function crossingsAfter(
 }
 
 /** Whether another client added a comment in this range or, if the range is empty, deleted a line break there. */
-export function isCrossed(known: readonly Crossing[], { from, to }: SourceRange, clientId: string): boolean {
+export function isCrossed(known: readonly Crossing[], { from, to }: TextRange, clientId: string): boolean {
   const type = from === to ? 'line-deleted' : 'comment-added';
   return known.some((each) => each.type === type && each.clientId !== clientId && each.from <= to && each.to >= from);
 }

@@ -6,11 +6,11 @@
  * other clients' recent updates. A comment that crossed no such update stays where its author put it.
  */
 import { ChangeSet, type Line, type Text } from '@codemirror/state';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { nearestText } from '../../markdown/review/around-comments.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { nodeAround } from '../../markdown/typing/nodes.ts';
 import { splitMarker } from '../../merge/words/line-syntax.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { labelOf, mayHaveCriticMarks, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
 import type { TextChange } from '../../text/removed-threads.ts';
@@ -23,7 +23,7 @@ const maxMoves = 20;
  *
  * @param isCrossed whether another client recently edited this range of `before`
  */
-export function moveStrandedComments(change: TextChange, isCrossed: (range: SourceRange) => boolean): ChangeSet | null {
+export function moveStrandedComments(change: TextChange, isCrossed: (range: TextRange) => boolean): ChangeSet | null {
   const stranded = strandedRuns(change)
     .slice(0, maxMoves)
     .filter(({ from, to }) => {
@@ -48,7 +48,7 @@ export function moveStrandedComments(change: TextChange, isCrossed: (range: Sour
 }
 
 /** Finds the runs of marks at the edge of a line that were inserted on their own, or exposed by deleting a line break. */
-function strandedRuns({ changes, before, after }: TextChange): SourceRange[] {
+function strandedRuns({ changes, before, after }: TextChange): TextRange[] {
   const joins = new Set<number>();
   const insertionEnds = new Map<number, number>();
   changes.iterChangedRanges((fromA, toA, from, to) => {
@@ -69,7 +69,7 @@ function linesAt(positions: readonly number[], text: Text): Line[] {
 }
 
 /** Returns the runs of adjacent marks that precede or interrupt a line's marker, or that end the line. */
-function runsAtEdges(line: Line): SourceRange[] {
+function runsAtEdges(line: Line): TextRange[] {
   if (!mayHaveCriticMarks(line.text)) return [];
   const bare = new CommentFreeText(line.text);
   const markerLength = splitMarker(bare.text).marker.join('').length;

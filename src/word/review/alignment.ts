@@ -1,4 +1,4 @@
-import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { wordDifferences } from '../../text/word-diff.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';
@@ -32,7 +32,7 @@ export class TextAlignment {
    * Maps a range of the file to the note, or returns null if its text has changed. For an empty range, the adjacent
    * characters in the line must be unchanged instead.
    */
-  exact({ from, to }: SourceRange): SourceRange | null {
+  exact({ from, to }: TextRange): TextRange | null {
     const first = from < to || this.#file[from - 1] === '\n' ? from : from - 1;
     const end = from < to || endsLine(this.#file, to) ? to : to + 1;
     const target = this.#positions[first] ?? unmatched;
@@ -41,7 +41,7 @@ export class TextAlignment {
   }
 
   /** Returns what is left of a range, or else the nearest matched position. */
-  nearest({ from, to }: SourceRange): SourceRange {
+  nearest({ from, to }: TextRange): TextRange {
     const isMatched = (position: number): boolean => position !== unmatched && this.#note.text[position] !== '\n';
     const inner = this.#positions.subarray(from, to);
     const [first, last] = [inner.find(isMatched), inner.findLast(isMatched)];
@@ -50,7 +50,7 @@ export class TextAlignment {
     return { from: after, to: after };
   }
 
-  #match({ from, to }: SourceRange, target: number): void {
+  #match({ from, to }: TextRange, target: number): void {
     const isShort = to - from < minMatchLength;
     const isWhole = /[\n\t][^\n\t]+[\n\t]/.test(this.#file.slice(Math.max(0, from - 1), to) + (this.#file[to] ?? '\n'));
     if (isShort && !isWhole) return;

@@ -1,8 +1,8 @@
 /** A review can have thousands of changes, so each is tried on the few lines around it instead of on the whole note. */
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { isOneOf, kindOf } from '../../markdown/node-kinds.ts';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Splice } from '../../notes/text/splices.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { NoteText } from './note-text.ts';
 
 interface NoteExcerpt {
@@ -12,7 +12,7 @@ interface NoteExcerpt {
   readonly edited: string;
 }
 
-interface ExcerptExtent extends SourceRange {
+interface ExcerptExtent extends TextRange {
   /** The Markdown that must precede the range for it to parse as it does in the note. */
   readonly prefix: string;
 }

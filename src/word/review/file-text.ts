@@ -1,6 +1,6 @@
 /** The original plain text of a Word file, with the positions of its tracked changes and comments. See `plain-text.ts`. */
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Run } from '../../markdown/writing/content.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { Attribution, ParagraphRole, WordDocument } from '../reader/document.ts';
 import { toPlainText } from '../plain-text.ts';
 import { segmentsOf, type LineRole, type Segment } from './segments.ts';
@@ -14,26 +14,26 @@ export interface FileText {
   /** The tracked changes, in document order. */
   readonly changes: readonly TrackedChange[];
   /** The passage of each comment, by its ID. */
-  readonly passages: ReadonlyMap<string, SourceRange>;
+  readonly passages: ReadonlyMap<string, TextRange>;
   /** Whether each task is ticked, by the position of its line. */
   readonly tasks: ReadonlyMap<number, boolean>;
   readonly hasTitle: boolean;
 }
 
 /** `origin` is the segment's range in the original text without list labels, which stays the same from one review round to the next. */
-export type FileSegment = Segment & { readonly origin: SourceRange };
+export type FileSegment = Segment & { readonly origin: TextRange };
 
 /** A tracked change, or a part of one. */
 export interface FileEdit {
   readonly by: Attribution;
   readonly segments: readonly FileSegment[];
-  readonly origin: SourceRange;
+  readonly origin: TextRange;
   /** Present instead of segments if the edit gives this line another role. */
   readonly restyledLine?: FileSegment;
 }
 
 /** The text that one person has deleted and inserted at one place. It includes the edits that others have made within the insertion. */
-export interface TrackedChange extends FileEdit, SourceRange {
+export interface TrackedChange extends FileEdit, TextRange {
   /** Its start in `FileText.accepted`. */
   readonly acceptedFrom: number;
   /** The role of the line in which the change begins. */
@@ -57,7 +57,7 @@ export function fileTextOf(segments: readonly FileSegment[]): FileText {
   const tasks = new Map<number, boolean>();
   const runs: (Run | null)[] = [];
   const changes: TrackedChange[] = [];
-  const passages = new Map<string, SourceRange>();
+  const passages = new Map<string, TextRange>();
   let [text, accepted] = ['', ''];
   let role: LineRole = { type: 'paragraph' };
   let changeEnd = 0;
@@ -109,7 +109,7 @@ export function editOf(all: readonly FileSegment[]): FileEdit | null {
   return by === undefined ? null : { by, segments, origin: originOf(segments) };
 }
 
-function originOf(segments: readonly FileSegment[]): SourceRange {
+function originOf(segments: readonly FileSegment[]): TextRange {
   return { from: segments[0]?.origin.from ?? 0, to: segments.at(-1)?.origin.to ?? 0 };
 }
 

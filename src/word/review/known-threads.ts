@@ -1,6 +1,6 @@
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
 import type { CommentedNote } from '../../markdown/only-comments.ts';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import type { CommentThread } from '../../text/comment-threads.ts';
 import { readComment, type NoteComment } from '../../notes/text/critic-marks.ts';
@@ -74,7 +74,7 @@ export class KnownThreads {
   }
 
   /** Returns the passages of the open suggestions, in the note's source without comments. */
-  suggestedPassages(): SourceRange[] {
+  suggestedPassages(): TextRange[] {
     return this.#threads.flatMap((each) => (readRewording(each.comments[0]) === null ? [] : this.#passagesOf(each)));
   }
 
@@ -82,7 +82,7 @@ export class KnownThreads {
    * Returns the threads that contain a comment. `place` is its range in the note's source with comments stripped, or
    * null if the passage is gone.
    */
-  withComment(comment: AttributedText, place: SourceRange | null): KnownThread[] {
+  withComment(comment: AttributedText, place: TextRange | null): KnownThread[] {
     const isSameOccasion = (thread: KnownThread, own: NoteComment): boolean =>
       thread.state === 'open'
         ? isSameMinute(own, comment) || this.#touches(thread, place)
@@ -117,7 +117,7 @@ export class KnownThreads {
   /** Whether a change came from the export, or matches an open suggestion other than the `ignored` ones. */
   hasChange(
     { segments, by, newRole }: TrackedChange,
-    place: SourceRange | null,
+    place: TextRange | null,
     ignored: ReadonlySet<KnownThread>,
   ): boolean {
     const isAmended = segments.some(({ inserted, deleted }) => (deleted ?? inserted ?? by).author !== by.author);
@@ -148,11 +148,11 @@ export class KnownThreads {
     return fingerprints.length > 0 && fingerprints.every((each) => this.#exported.has(each));
   }
 
-  #touches(thread: KnownThread, range: SourceRange | null): boolean {
+  #touches(thread: KnownThread, range: TextRange | null): boolean {
     return range !== null && this.#passagesOf(thread).some(({ from, to }) => from <= range.to && range.from <= to);
   }
 
-  #passagesOf(known: KnownThread): SourceRange[] {
+  #passagesOf(known: KnownThread): TextRange[] {
     const places = known.state === 'open' ? known.thread.places : [];
     return places.map(({ from, to }) => ({ from: this.#bare.positionOf(from), to: this.#bare.positionOf(to) }));
   }

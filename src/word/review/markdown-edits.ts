@@ -1,7 +1,6 @@
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { isOneOf, kindOf } from '../../markdown/node-kinds.ts';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Run } from '../../markdown/writing/content.ts';
 import type { PictureUrls } from '../../markdown/writing/write-runs.ts';
 import type { Splice } from '../../notes/text/splices.ts';
@@ -10,6 +9,7 @@ import { lineMarksAt } from '../../markdown/typing/line-marks.ts';
 import { contains, subtractRanges } from '../../markdown/typing/nodes.ts';
 import { adjoiningPairsAt, marksOf, pairsAround, textOf } from '../../markdown/typing/pairs.ts';
 import { Rewrite } from '../../markdown/typing/rewrite.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { excerptAround } from './excerpts.ts';
 import { replacementOf, segmentText, type FileText, type TrackedChange } from './file-text.ts';
 import { linePrefixFor, splitIntoLines, writeFragment, writeLines, type NewLine } from './new-text.ts';
@@ -35,12 +35,12 @@ export class MarkdownEdits {
    * Returns the Markdown edit for a change at `range` in the note's plain text, or null if the result would not match
    * what the reviewer saw.
    */
-  editFor(change: TrackedChange, range: SourceRange): Splice | null {
+  editFor(change: TrackedChange, range: TextRange): Splice | null {
     const edit = this.#translate(change, range);
     return edit !== null && !this.#removesUnseenText(edit) && this.#isFaithful(edit, change) ? edit : null;
   }
 
-  #translate(change: TrackedChange, range: SourceRange): Splice | null {
+  #translate(change: TrackedChange, range: TextRange): Splice | null {
     const { text, characters, source } = this.#note;
     const { runs, lines } = splitIntoLines(replacementOf(change));
     const [first, last] = [characters[range.from - 1]?.block, characters[range.to - 1]?.block];
@@ -107,7 +107,7 @@ export class MarkdownEdits {
   }
 
   /** Like typing, this keeps pairs of marks balanced. New text goes inside them if it has its neighbour's formatting. */
-  #replaceText(change: TrackedChange, range: SourceRange, runs: readonly Run[], newLines: string): Splice | null {
+  #replaceText(change: TrackedChange, range: TextRange, runs: readonly Run[], newLines: string): Splice | null {
     const emptyCell = newLines === '' ? this.#note.emptyCellAt(range) : null;
     if (emptyCell !== null) {
       const words = writeFragment(runs, this.#pictures, true).trim();
@@ -143,7 +143,7 @@ export class MarkdownEdits {
   }
 
   /** Returns the source to replace, and the run of the file whose formatting applies there. */
-  #targetOf(change: TrackedChange, range: SourceRange, runs: readonly Run[]) {
+  #targetOf(change: TrackedChange, range: TextRange, runs: readonly Run[]) {
     const { characters, text } = this.#note;
     const [left = null, right = null] = this.#file.runs.slice(change.from - 1, change.from + 1);
     const afterLeft = characters[range.from - 1]?.to ?? 0;

@@ -1,11 +1,12 @@
 import type { SyntaxNode } from '@lezer/common';
 import { diagramSourceOf } from '../../markdown/diagrams.ts';
 import { imageNodes, isOneOf, kindOf, type NodeNames } from '../../markdown/node-kinds.ts';
-import { linkTextOf, ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
+import { linkTextOf, ParsedNote } from '../../markdown/parsed-note.ts';
 import { VisibleText } from '../../markdown/visible-text.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { objectPlaceholder } from '../plain-text.ts';
 
-export interface NoteCharacter extends SourceRange {
+export interface NoteCharacter extends TextRange {
   readonly text: string;
   /** The paragraph, heading, table row, code block or inline footnote. */
   readonly block: SyntaxNode;
@@ -49,13 +50,13 @@ export class NoteText {
   }
 
   /** Returns the source of a range of `text`. An empty range lies after the preceding character. */
-  sourceOf({ from, to }: SourceRange): SourceRange {
+  sourceOf({ from, to }: TextRange): TextRange {
     const end = this.characters[to - 1]?.to ?? 0;
     return { from: from === to ? end : Math.min(end, this.characters[from]?.from ?? end), to: end };
   }
 
   /** Returns the source of the last space in an empty table cell, or null if the range is not in such a cell. */
-  emptyCellAt({ from, to }: SourceRange): SourceRange | null {
+  emptyCellAt({ from, to }: TextRange): TextRange | null {
     const previous = this.characters[from - 1];
     if (from < to || previous === undefined || !isOneOf(previous.block.name, rowNodes)) return null;
     const start = previous.text === '\n' ? previous.block.from + 1 : previous.to;
@@ -105,11 +106,11 @@ export class NoteText {
     return parts.flat();
   }
 
-  #content(parent: SyntaxNode, block: SyntaxNode, range: SourceRange = parent): NoteCharacter[] {
+  #content(parent: SyntaxNode, block: SyntaxNode, range: TextRange = parent): NoteCharacter[] {
     const characters: NoteCharacter[] = [];
     let done = range.from;
     let link = { to: 0, address: '' };
-    const add = (text: string, { from, to }: SourceRange): void => {
+    const add = (text: string, { from, to }: TextRange): void => {
       // A line break includes the indentation and the quote marks of the next line.
       const indentation = this.source[to - 1] === '\n' && kindOf(block).place === 'text';
       done = indentation ? to + this.source.slice(to, range.to).search(/[^ \t>]|$/) : to;

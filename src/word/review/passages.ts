@@ -1,5 +1,5 @@
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { threadSplices } from '../../text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';
 import { runToCompletion } from '../../notes/text/run-to-completion.ts';
@@ -11,7 +11,7 @@ import { excerptAround } from './excerpts.ts';
 import type { NoteText } from './note-text.ts';
 import { addsOnlyComments } from './review-edit.ts';
 
-interface SuggestedPassage extends SourceRange {
+interface SuggestedPassage extends TextRange {
   /** The text of the suggestion's first comment. */
   readonly rewording: string;
 }
@@ -25,11 +25,11 @@ export class ReviewPassages {
   readonly #note: NoteText;
   readonly #state: EditorState;
   /** The ranges already claimed by new suggestions. They must not overlap, or accepting one would invalidate the other. */
-  readonly #taken: Set<SourceRange>;
+  readonly #taken: Set<TextRange>;
   /** The passages of the note's open suggestions. They are avoided if possible, but two reviewers may well change the same word. */
-  readonly #open: readonly SourceRange[];
+  readonly #open: readonly TextRange[];
 
-  constructor(note: NoteText, edits: readonly Splice[], open: readonly SourceRange[]) {
+  constructor(note: NoteText, edits: readonly Splice[], open: readonly TextRange[]) {
     this.#open = open;
     this.#note = note;
     this.#state = headlessEditor(note.source, note.parsed.tree);
@@ -40,14 +40,14 @@ export class ReviewPassages {
    * Chooses the passage for one of the edits passed to the constructor. Returns null if it cannot be expressed as a
    * suggestion.
    */
-  forSuggestion(edit: Splice, range: SourceRange): SuggestedPassage | null {
+  forSuggestion(edit: Splice, range: TextRange): SuggestedPassage | null {
     this.#taken.delete(edit);
     const rivals = [...this.#taken];
     const apart = this.#open.length === 0 ? null : this.#take(edit, range, [...rivals, ...this.#open]);
     return apart ?? this.#take(edit, range, rivals);
   }
 
-  #take(edit: Splice, range: SourceRange, rivals: readonly SourceRange[]): SuggestedPassage | null {
+  #take(edit: Splice, range: TextRange, rivals: readonly TextRange[]): SuggestedPassage | null {
     const { source } = this.#note;
     for (const { from: start, to: end, insert } of [edit, ...withinLastCell(edit, source)])
       for (const words of this.#wordsAround(range)) {
@@ -68,14 +68,14 @@ export class ReviewPassages {
   }
 
   /** Falls back to an empty passage at the nearest text, for example above a code block. Returns null if there is none. */
-  forComment(range: SourceRange): SourceRange | null {
+  forComment(range: TextRange): TextRange | null {
     for (const passage of this.#wordsAround(range)) if (this.#takesThread(passage)) return passage;
     const at = nearestTextPosition(this.#state, this.#note.sourceOf(range).from);
     return at === null ? null : { from: at, to: at };
   }
 
   /** Yields the best passage first: whole words, then a neighbouring word too, then as few characters as possible. */
-  *#wordsAround({ from, to }: SourceRange): Generator<SourceRange> {
+  *#wordsAround({ from, to }: TextRange): Generator<TextRange> {
     const { text } = this.#note;
     const emptyCell = this.#note.emptyCellAt({ from, to });
     if (emptyCell !== null) yield emptyCell;
@@ -106,7 +106,7 @@ export class ReviewPassages {
     }
   }
 
-  #takesThread({ from, to }: SourceRange): boolean {
+  #takesThread({ from, to }: TextRange): boolean {
     const passage = this.#note.source.slice(from, to);
     const marks = threadSplices(from, passage, sample.thread, writeComment(sample, 'A'));
     const excerpt = excerptAround(this.#note, { from, to, insert: marks.map(({ insert }) => insert).join(passage) });

@@ -8,7 +8,7 @@
 import type { ReviewSummary } from '../../api/import-export/word-import.ts';
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
 import { commentedNote } from '../../markdown/only-comments.ts';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { createUniqueNamer, replySplices } from '../../text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';
@@ -52,7 +52,7 @@ export function planReview(
 interface PlannedThread {
   readonly id: string;
   readonly type: 'suggestions' | 'unplaced' | 'comments';
-  readonly passage: SourceRange | null;
+  readonly passage: TextRange | null;
   readonly comments: readonly AttributedText[];
   /** The comments to use if the thread has to go elsewhere. They quote what it refers to. */
   readonly displaced: readonly AttributedText[];
@@ -62,7 +62,7 @@ interface LocatedChange {
   readonly id: string;
   readonly change: TrackedChange;
   /** In the note's plain text. */
-  readonly range: SourceRange;
+  readonly range: TextRange;
   readonly edit: Splice | null;
 }
 
@@ -147,7 +147,7 @@ class ReviewPlanner {
   }
 
   /** If the line above inserted lines no longer exists, anchors them to the line below. */
-  #locate(change: TrackedChange): SourceRange | null {
+  #locate(change: TrackedChange): TextRange | null {
     const { from, to, segments } = change;
     const isInLabel = from === to && segments.some(({ inserted }) => inserted === undefined);
     if (isInLabel) return null;

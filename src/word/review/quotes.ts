@@ -1,6 +1,6 @@
 /** Quotes tracked changes in comments. Curly quotation marks keep such a comment from being read as a suggestion. */
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { PictureUrls } from '../../markdown/writing/write-runs.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { Attribution } from '../reader/document.ts';
 import { replacementOf, type TrackedChange } from './file-text.ts';
 import { linePrefixFor, splitIntoLines, writeFragment } from './new-text.ts';
@@ -12,7 +12,7 @@ export interface AttributedText extends Attribution {
 }
 
 /** Returns the text of the same line on both sides of a change, a few words each. */
-export function contextOf({ from, to }: SourceRange, text: string): [before: string, after: string] {
+export function contextOf({ from, to }: TextRange, text: string): [before: string, after: string] {
   const [before = ''] = /(?<![\p{LC}\p{N}])[^\n]{0,24}$/u.exec(text.slice(Math.max(0, from - 60), from)) ?? [];
   const [after = ''] = /^[^\n]{0,24}(?![\p{LC}\p{N}])/u.exec(text.slice(to, to + 60)) ?? [];
   return [before.trimStart(), after.trimEnd()];

@@ -1,5 +1,5 @@
 /** Writes the marks of new threads and replies into a note that may already have others. */
-import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
@@ -7,7 +7,7 @@ import type { Splice } from '../../notes/text/splices.ts';
 export interface NewThread {
   readonly id: string;
   /** The commented range, in the note's source with comment markup stripped. */
-  readonly passage: SourceRange;
+  readonly passage: TextRange;
   /** The markup for the thread's comments. */
   readonly comments: string;
 }

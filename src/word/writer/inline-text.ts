@@ -9,9 +9,10 @@ import { isGeneratedId } from '../../markdown/exported-parts.ts';
 import { elementOfTag } from '../../markdown/grammar/html-tags.ts';
 import { imageNodes, isOneOf, isPlacedAt, nameOf, type NodeNameAt } from '../../markdown/node-kinds.ts';
 import { isCriticMark } from '../../markdown/note-comments.ts';
-import { isTag, linkTextOf, type SourceRange } from '../../markdown/parsed-note.ts';
+import { isTag, linkTextOf } from '../../markdown/parsed-note.ts';
 import { noteAtAddress } from '../../markdown/addresses.ts';
 import type { VisibleText } from '../../markdown/visible-text.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { equationOf } from './equations/equation.ts';
 import type { OfficeMath } from './equations/omml.ts';
 import type { NoteScope } from './note-scope.ts';
@@ -73,7 +74,7 @@ export class InlineWriter {
   }
 
   /** Writes the given range of a node. Avoids recursion, because malicious input can nest deeply. */
-  write(root: SyntaxNode, range: SourceRange = root): ParagraphPiece[][] {
+  write(root: SyntaxNode, range: TextRange = root): ParagraphPiece[][] {
     this.#written = range.from;
     for (let child = root.firstChild; child !== null; child = child.nextSibling)
       child.cursor().iterate(

@@ -16,7 +16,8 @@ import { runTableCommand } from '../../../renderer/editor/tables/table-commands.
 import { pendingInEditor, type Range } from '../../../renderer/session/editor-positions.ts';
 import { pendingRanges, showPending } from '../../../renderer/session/pending-ranges.ts';
 import { SectionedParser } from '../../../src/markdown/grammar/sectioned-parser.ts';
-import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { freezeTime, Keyboard } from './support/keyboard.ts';
 import { SuggestingEditor } from './support/suggesting.ts';
 
@@ -181,7 +182,7 @@ it.each(Object.entries(blocks))(
     const near = findMatchesNear(state, queryOf(state), screen);
     const read = slices.mock.calls.reduce((total, [from, to]) => total + to - from, 0);
     slices.mockRestore();
-    const onScreen = (hits: Iterable<SourceRange>): number[][] =>
+    const onScreen = (hits: Iterable<TextRange>): number[][] =>
       [...hits].filter(({ from, to }) => to > screen.from && from < screen.to).map(({ from, to }) => [from, to]);
     expect(onScreen(near).length).toBeGreaterThan(10);
     expect(onScreen(near)).toEqual(onScreen(findMatches(state, queryOf(state))));

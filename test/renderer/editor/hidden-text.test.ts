@@ -4,7 +4,7 @@ import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import { expect, it } from 'vitest';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
 import { commands, FullKeyboard } from './support/every-command.ts';
 import type { EditorSnapshot } from './support/hidden-text-faults.ts';
@@ -33,7 +33,7 @@ class HeadlessTestEditor implements EditorUnderTest {
 
   async look(): Promise<EditorSnapshot> {
     const { state } = this.#keyboard;
-    const folds: SourceRange[] = [];
+    const folds: TextRange[] = [];
     foldedRanges(state).between(0, state.doc.length, (from, to) => void folds.push({ from, to }));
     return { text: state.doc.toString(), selection: state.selection.main, folds };
   }

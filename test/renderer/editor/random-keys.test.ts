@@ -11,13 +11,13 @@
 import { isolateHistory } from '@codemirror/commands';
 import type { EditorState } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { frameAt, editableRangesOf } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { appendix, RandomNoteGenerator } from './support/random-note-generator.ts';
@@ -121,7 +121,7 @@ function allowedTexts(state: EditorState, key: string, clipboard: string, length
   return [key.endsWith('Delete') ? start + end.slice(count) : start.slice(0, start.length - count) + end];
 }
 
-interface Letter extends SourceRange {
+interface Letter extends TextRange {
   readonly text: string;
 }
 

@@ -3,6 +3,7 @@
  * reads and another may write. Each character is typed only once, so a single keystroke proves a leak.
  */
 import type { VisitAccess } from '../../../src/api/contract.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import type { Laptop } from '../support/laptop.ts';
 import type { NoteWindow } from '../support/note-window.ts';
@@ -11,10 +12,6 @@ import type { SharingDay } from './day.ts';
 import { VisitorPage } from './page.ts';
 import { Reader } from './reader.ts';
 
-interface Span {
-  readonly from: number;
-  readonly to: number;
-}
 
 const stepsOfPerson = 6;
 const [firstSecret, firstPublic] = [0x4e00, 0x7000];
@@ -30,7 +27,7 @@ const frames = [
 ] as const;
 
 /** The judge's own reading: marks pair up from left to right, whatever the Markdown. Null if one is left over. */
-function pairsIn(text: string): { readonly outer: Span; readonly inner: Span }[] | null {
+function pairsIn(text: string): { readonly outer: TextRange; readonly inner: TextRange }[] | null {
   const marks = [...text.matchAll(/%%|<!--|-->/g)];
   const pairs = [];
   while (marks.length > 0) {
@@ -42,7 +39,7 @@ function pairsIn(text: string): { readonly outer: Span; readonly inner: Span }[]
   return pairs;
 }
 
-const spansOf = (text: string, pattern: RegExp): Span[] =>
+const spansOf = (text: string, pattern: RegExp): TextRange[] =>
   Array.from(text.matchAll(pattern), ({ 0: found, index }) => ({ from: index, to: index + found.length }));
 
 const isInRemark = (text: string, at: number): boolean =>
@@ -204,17 +201,17 @@ class StrandedDay {
     await laptop.call('visits.shareNow', { notes: [this.#note] });
   }
 
-  #exposed(text: string): Span[] {
+  #exposed(text: string): TextRange[] {
     return spansOf(text, /[\u4e00-\u6fff]/g).filter(
       ({ from }) => this.#secrets.has(text[from]!) && !isInRemark(text, from),
     );
   }
 
-  #wordsInRemarks({ text }: NoteWindow): Span[] {
+  #wordsInRemarks({ text }: NoteWindow): TextRange[] {
     return spansOf(text, secretRuns).filter(({ from }) => isInRemark(text, from));
   }
 
-  #delete(window: NoteWindow, changes: readonly Span[]): void {
+  #delete(window: NoteWindow, changes: readonly TextRange[]): void {
     if (changes.length === 0) return;
     window.update([window.state.update({ changes })]);
     window.session.send();

@@ -15,7 +15,8 @@ import {
 import { EditorView } from '@codemirror/view';
 import { attachmentsIn } from '../../../../src/api/attachments/attachments.ts';
 import { labelsOf } from '../../../../src/markdown/labels.ts';
-import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 import { editsOf, isCommentFreeCopy } from '../../comments/comment-free-copy.ts';
 import { contains } from '../../../../src/markdown/typing/nodes.ts';
 import { fullSyntaxTree } from '../../syntax/full-syntax-tree.ts';
@@ -103,8 +104,8 @@ function followedBy(paste: Transaction, changes: ChangeSpec): Transaction {
   return paste.startState.update(paste, { changes, sequential: true, filter: false });
 }
 
-function insertedBy(changes: ChangeSet): (range: SourceRange) => boolean {
-  const inserted: SourceRange[] = [];
+function insertedBy(changes: ChangeSet): (range: TextRange) => boolean {
+  const inserted: TextRange[] = [];
   changes.iterChangedRanges((_fromA, _toA, from, to) => inserted.push({ from, to }));
   return (range) => inserted.some((each) => contains(each, range));
 }

@@ -7,9 +7,10 @@ import {
   labelsOf,
   type LabelDefinition,
 } from '../../../../src/markdown/labels.ts';
-import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { contains } from '../../../../src/markdown/typing/nodes.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 import { fullSyntaxTree } from '../../syntax/full-syntax-tree.ts';
 import { mayHaveHeadingLinks } from './heading-links.ts';
 
@@ -97,14 +98,14 @@ function definitionsForSelection(state: EditorState): string {
 }
 
 /** Returns the definitions that a range needs but does not contain. */
-export function definitionsOutside(note: ParsedNote, range: SourceRange): LabelDefinition[] {
+export function definitionsOutside(note: ParsedNote, range: TextRange): LabelDefinition[] {
   const { references, definitions } = labelsOf(note);
   const used = references.filter(({ node }) => node.from < range.to && range.from < node.to);
   return definitionsNeededBy(used, definitionsByKey(definitions)).filter((definition) => !contains(range, definition));
 }
 
 /** Takes a block out of the quote or list around it. */
-function unindented(state: EditorState, { from, to }: SourceRange): string {
+function unindented(state: EditorState, { from, to }: TextRange): string {
   const column = from - state.doc.lineAt(from).from;
   return state.sliceDoc(from, to).replace(new RegExp(`\n[> ]{0,${column}}`, 'g'), '\n');
 }

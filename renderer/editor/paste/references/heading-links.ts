@@ -1,18 +1,19 @@
 /** Links to a heading or block of the same note: `[[#Costs]]` and `[the costs](#costs)`. */
 import type { ChangeSpec } from '@codemirror/state';
 import { noteAtAddress } from '../../../../src/markdown/addresses.ts';
-import { linkTextOf, type ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { linkTextOf, type ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf } from '../../../../src/markdown/places.ts';
 import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { mayHaveCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { titleInLink } from '../../../../src/notes/text/tags-and-links.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 
 export const mayHaveHeadingLinks = (text: string): boolean => /(?:\[\[|\][(:]) ?<?#/.test(text);
 
 /** Points pasted links at the note called `title`, unless their heading was pasted with them. */
 export function retargetHeadingLinks(
   note: ParsedNote,
-  isPasted: (range: SourceRange) => boolean,
+  isPasted: (range: TextRange) => boolean,
   title: string,
 ): ChangeSpec {
   const places = linkAnchorsOf(note).filter(({ from }) => isPasted({ from, to: from + 1 }));

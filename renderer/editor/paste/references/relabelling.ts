@@ -9,10 +9,11 @@ import {
   type Label,
   type LabelDefinition,
 } from '../../../../src/markdown/labels.ts';
-import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 
 interface PastedText {
-  isPasted(range: SourceRange): boolean;
+  isPasted(range: TextRange): boolean;
   /** The definitions that were copied along with the text, as Markdown. */
   readonly carried: string;
   readonly isFromOtherNote: boolean;

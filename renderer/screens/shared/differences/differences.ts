@@ -1,7 +1,7 @@
 import { Prec } from '@codemirror/state';
 import type { EditorState, Extension, Range, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
-import type { SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 import { hasWords } from '../../../../src/text/tokens.ts';
 import { wordDifferences, type Difference } from '../../../../src/text/word-diff.ts';
 import { frameAt } from '../../../../src/markdown/typing/frames.ts';
@@ -70,7 +70,7 @@ export function highlightDifferences(
 }
 
 /** Returns the lines around a position at which a button might not be drawn: in a bullet, a picture, a formula or a diagram. */
-function blockHiding(state: EditorState, at: number): SourceRange | undefined {
+function blockHiding(state: EditorState, at: number): TextRange | undefined {
   const line = state.doc.lineAt(at);
   const frame = frameAt(state, at);
   if (frame !== null && frame.name !== 'Table') return { from: frame.first.from, to: frame.last.to };

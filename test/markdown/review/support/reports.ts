@@ -1,6 +1,7 @@
 /** Random reports with headings, paragraphs, lists, tables, links and Chinese, and the edits that reviewers make to them. */
 import { writeComment } from '../../../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 import { writeRewording } from '../../../../src/text/suggestions.ts';
 import type { Random } from '../../../../src/simulation/shared/random.ts';
 
@@ -51,7 +52,7 @@ export function randomReport(random: Random): string {
 }
 
 /** Returns the range of each visible word, including any trailing full stop. */
-export function wordsIn(text: string): { from: number; to: number }[] {
+export function wordsIn(text: string): TextRange[] {
   const found = text.matchAll(/\{>>.*?<<\}|\]\(.*?\)|^\d\. |\[x\]|((?:[a-z]+|\d[\d.,]*|\p{sc=Han}{1,3})[.。]?)/gmu);
   return [...found].flatMap(({ 1: word, index }) => (word ? { from: index, to: index + word.length } : []));
 }

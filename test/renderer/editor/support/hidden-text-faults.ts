@@ -2,14 +2,15 @@
  * These checks are independent of the editor's rules. They track each URL, file and comment by its unique text, and
  * each fold by its letters.
  */
-import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 
 export interface EditorSnapshot {
   readonly text: string;
-  readonly selection: SourceRange & { readonly anchor: number; readonly head: number };
-  readonly folds: readonly SourceRange[];
+  readonly selection: TextRange & { readonly anchor: number; readonly head: number };
+  readonly folds: readonly TextRange[];
 }
 
 /** Returns the first rule that an action has broken, or null. */
@@ -22,7 +23,7 @@ export const findViolation = (action: string, before: EditorSnapshot, after: Edi
 /** The edited comment contains characters that could terminate a cell, a code span, a line or the comment itself. */
 export const editedWords = 'a | `b\n<<} tea 20';
 
-type HiddenPiece = SourceRange & { readonly text: string };
+type HiddenPiece = TextRange & { readonly text: string };
 
 export function hiddenTextsOf(text: string): HiddenPiece[] {
   const pattern =
@@ -63,7 +64,7 @@ function faultOfPurpose(action: string, before: EditorSnapshot, after: EditorSna
 
 function faultOfFolds(action: string, before: EditorSnapshot, after: EditorSnapshot): string | null {
   const { from, to } = before.selection;
-  const isSelected = (fold: SourceRange, { selection }: EditorSnapshot): boolean =>
+  const isSelected = (fold: TextRange, { selection }: EditorSnapshot): boolean =>
     selection.from <= fold.from && fold.to <= selection.to;
   if (
     after.folds.some(

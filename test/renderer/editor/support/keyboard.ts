@@ -20,6 +20,7 @@ import { expandToFolds } from '../../../../renderer/editor/marks/folds.ts';
 import { folding, toggleFold } from '../../../../renderer/editor/outline/folding.ts';
 import { noteLanguage } from '../../../../renderer/editor/syntax/markdown-language.ts';
 import { isMac } from '../../../../renderer/ui/input/shortcuts.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 
 const extensions: Extension = [history(), findField, folding, editing, comments, noteLanguage()];
 
@@ -107,7 +108,7 @@ export class Keyboard {
   }
 
   /** A heading and its folded text are one block, as in a window. */
-  readonly lineBlockAt = (position: number): { from: number; to: number } =>
+  readonly lineBlockAt = (position: number): TextRange =>
     expandToFolds(this.state, this.state.doc.lineAt(position));
 
   readonly moveVertically = (range: SelectionRange): SelectionRange => range;

@@ -2,8 +2,9 @@
  * Simulates a user who folds, selects, presses keys, composes words and replaces text in a random note, while a
  * colleague edits it.
  */
-import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
+import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../../src/markdown/visible-text.ts';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 import { quoteVersion } from '../../../../src/text/second-version.ts';
 import { seededRandom } from '../../../support/seeded-random.ts';
 import { findViolation, hiddenTextsOf, formatSnapshot, type EditorSnapshot } from './hidden-text-faults.ts';
@@ -155,7 +156,7 @@ class Person {
   }
 
   /** Selects all of a range, as a click on a picture does, or puts the cursor beside it or into its text. */
-  #selectAt({ from, to }: SourceRange, places: readonly number[]): Promise<void> {
+  #selectAt({ from, to }: TextRange, places: readonly number[]): Promise<void> {
     if (this.#random() < 0.25) return this.#editor.select(from, to);
     const cursor = this.#notes.pick([
       from,
@@ -228,7 +229,7 @@ function noteWithHiddenText(notes: RandomNoteGenerator): string {
 }
 
 /** Returns the ranges that match the pattern, except those inside folds. */
-const rangesOf = (pattern: RegExp, { text, folds }: EditorSnapshot): SourceRange[] =>
+const rangesOf = (pattern: RegExp, { text, folds }: EditorSnapshot): TextRange[] =>
   [...text.matchAll(pattern)]
     .map(({ 0: found, index }) => ({ from: index, to: index + found.length }))
     .filter((range) => folds.every(({ from, to }) => range.to <= from || range.from > to));

@@ -7,7 +7,7 @@ import { fragmentsIn, isComment, shortNoteId, wordPattern, wordsIn } from '../mo
 import { Skip } from '../model/world.ts';
 import type { Action, Turn } from './turn.ts';
 
-export interface TextRange {
+export interface SeenPassage {
   readonly text: string;
   readonly from: number;
   readonly to: number;
@@ -52,16 +52,16 @@ export class SeenNote {
   }
 
   /** The list items, which are the only lines that people add, delete and reshape. */
-  get listItems(): TextRange[] {
+  get listItems(): SeenPassage[] {
     return this.#editableLines().filter(({ text }) => text.startsWith('- '));
   }
 
-  chooseItem(items = this.listItems): TextRange {
+  chooseItem(items = this.listItems): SeenPassage {
     return this.#turn.choose(items, ({ text }) => wordsIn(text)[0] ?? '');
   }
 
   /** Chooses text outside comments. By default, that is any one word. */
-  chooseWords(pattern = wordPattern, lines = this.#editableLines()): TextRange {
+  chooseWords(pattern = wordPattern, lines = this.#editableLines()): SeenPassage {
     const matches = lines.flatMap(({ text, from }) => {
       const masked = text.replace(/\{>>.*?<<\}/g, (comment) => '_'.repeat(comment.length));
       return rangesOf(pattern, masked, from);
@@ -135,7 +135,7 @@ export class SeenNote {
   }
 
   /** People leave conflicts alone until they resolve them, and do not disturb a line with a half-typed word. */
-  #editableLines(): TextRange[] {
+  #editableLines(): SeenPassage[] {
     return rangesOf(/^[^>\n].*\S$(?!\n> )/gm, this.text, 0).filter(({ text }) => fragmentsIn(text).length === 0);
   }
 
@@ -151,7 +151,7 @@ export class SeenNote {
   }
 }
 
-function rangesOf(pattern: RegExp, source: string, offset: number): TextRange[] {
+function rangesOf(pattern: RegExp, source: string, offset: number): SeenPassage[] {
   return Array.from(source.matchAll(pattern), ({ 0: text, index }) => ({
     text,
     from: offset + index,

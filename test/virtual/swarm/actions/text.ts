@@ -1,5 +1,6 @@
 /** Actions that edit the text of a note. */
 import { Text } from '@codemirror/state';
+import type { TextRange } from '../../../../src/notes/text/text-range.ts';
 import { threadsOf } from '../../../../src/text/comment-threads.ts';
 import { criticMarksIn } from '../../../../src/notes/text/critic-marks.ts';
 import { keepVersion, conflictAt } from '../../../../src/text/second-version.ts';
@@ -182,7 +183,7 @@ async function pressKeys(word: string, window: NoteWindow, { world, laptop, rand
 }
 
 /** Moving a line that has only one end of a comment's passage takes the comment off its word, without any merge. */
-function forgetSplitPassages(text: string, line: { from: number; to: number }, { ledger }: Turn): void {
+function forgetSplitPassages(text: string, line: TextRange, { ledger }: Turn): void {
   const isInLine = (position: number): boolean => line.from <= position && position <= line.to;
   for (const { comments, places } of threadsOf(criticMarksIn(text)).threads)
     if (places.some(({ from, to }) => isInLine(from) !== isInLine(to)))
