@@ -1,5 +1,5 @@
 import type { NearbyStatus } from '../api/contract.ts';
-import { isBlank, type NearbyPeer } from '../network/types.ts';
+import { isBlankHello, type NearbyPeer } from '../network/types.ts';
 import { sanitizeName } from '../notes/text/names.ts';
 import { limits } from '../notes/types.ts';
 import { fingerprint } from '../rpc/names.ts';
@@ -14,7 +14,7 @@ export function nearbyStatus(peers: readonly NearbyPeer[]): NearbyStatus {
   // A cluster is described by its first laptop, so one that shows names goes first.
   for (const peer of peers.toSorted((a, b) => Number(a.name === '') - Number(b.name === ''))) {
     // A member running with `--announce` does not reveal which cluster it is in.
-    if (isBlank(peer)) continue;
+    if (isBlankHello(peer)) continue;
     if (peer.cluster === null) {
       alone.push(laptop(peer));
       continue;

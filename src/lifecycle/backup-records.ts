@@ -12,7 +12,7 @@ import type { EditorId, NoteId } from '../notes/types.ts';
 import { recoveredTextSchema, type RecoveredTextRecord } from '../storage/recovered-text-store.ts';
 import type { BackupAttachment } from '../storage/snapshot/backup-attachments.ts';
 import { BackupError } from '../storage/snapshot/backup-file.ts';
-import { decodeJson, type BackupMetadata, type UnsentCommand } from './backup-metadata.ts';
+import { decodeBackupJson, type BackupMetadata, type UnsentCommand } from './backup-metadata.ts';
 
 /** Work that may exist nowhere else, with its true stamps and merge bases. The notes in a backup have neither. */
 export interface LocalWork {
@@ -44,7 +44,7 @@ export function decodeRecords(records: readonly Uint8Array[], metadata: BackupMe
   const { recoveredTexts: textCount = 0, localWork } = metadata;
   const recoveredTexts = records
     .slice(0, textCount)
-    .map((record) => decodeJson(record, recoveredTextSchema, 'A recovered text cannot be read.'));
+    .map((record) => decodeBackupJson(record, recoveredTextSchema, 'A recovered text cannot be read.'));
   function* drafts(): Generator<readonly [NoteId, StampedNote]> {
     for (const record of records.slice(textCount)) {
       const end = record.indexOf(0x0a);

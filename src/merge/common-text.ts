@@ -7,7 +7,7 @@ import { orderOf } from '../notes/stamps/draft-versions.ts';
 import type { EarlierLine } from '../notes/stamps/earlier-lines.ts';
 import { sameEdit, type EditRef, type LineId, type StampedLine } from '../notes/stamps/lines.ts';
 import { isRepeated } from '../notes/stamps/repeated-edits.ts';
-import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
 import { orderSides } from './gate/gate.ts';
 
@@ -26,7 +26,7 @@ interface KnownLines {
  */
 export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditRef[]): Text | null {
   const [first, second] = orderSides(theirs, own);
-  const [firstLines, secondLines] = [linesOf(first), linesOf(second)];
+  const [firstLines, secondLines] = [stampedLinesOf(first), stampedLinesOf(second)];
   const earlier = [...first.earlier, ...second.earlier];
   const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
   const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.vector, stamp) && hasSeen(own.vector, stamp);

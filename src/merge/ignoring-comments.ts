@@ -8,11 +8,11 @@ import { mapAroundComments } from '../markdown/review/around-comments.ts';
 import { findPassage, SearchableText } from '../markdown/review/find-passage.ts';
 import { anchorsIn, reattachThreads, repeatedFirstComments, type Anchors } from '../markdown/review/thread-anchors.ts';
 import { sameStamp, type Stamp } from '../notes/stamps/version-vector.ts';
-import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { CommentFreeText } from '../text/comment-free-text.ts';
 import { marksOfPlace, threadsOf } from '../text/comment-threads.ts';
 import { criticMarkAt, criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../notes/text/critic-marks.ts';
-import { reasonOf } from '../text/warning-reasons.ts';
+import { warningReasonOf } from '../text/warning-reasons.ts';
 import { mapWarnings } from '../notes/text/merge-warnings.ts';
 import { wordSplices } from '../text/word-diff.ts';
 import { headlessEditor } from '../markdown/typing/headless-editor.ts';
@@ -45,8 +45,8 @@ export function mergeIgnoringComments(
   const text = ofResolved.apply(reattached);
 
   // Preserve each line's last edit, which the inbox uses to tell who commented.
-  const commentedLines = new Map(linesOf(commented.note).map((line) => [line.id, line]));
-  const lines = linesOf({ text, runs: uncommented.note.runs }).map((line) => {
+  const commentedLines = new Map(stampedLinesOf(commented.note).map((line) => [line.id, line]));
+  const lines = stampedLinesOf({ text, runs: uncommented.note.runs }).map((line) => {
     const twin = commentedLines.get(line.id);
     return twin?.text === line.text && mayHaveCriticMarks(line.text) ? { ...line, edit: twin.edit } : line;
   });
@@ -79,10 +79,10 @@ function agreedAnchors({ notes }: PlainMerge): Anchors {
 /** A comment that ends up inside code becomes literal text. Only the merge with comments can warn about that. */
 function commentsInCode({ note, findings }: CheckedMerge, stamp: Stamp): Review {
   const warnings = note.warnings.filter(
-    (warning) => sameStamp(warning.stamp, stamp) && reasonOf(warning.id) === 'comment',
+    (warning) => sameStamp(warning.stamp, stamp) && warningReasonOf(warning.id) === 'comment',
   );
   const numbers = warnings.map(({ from }) => note.text.lineAt(from ?? 0).number);
-  const ids = numbers.map((number) => linesOf(note, number - 1, number)[0]?.id);
+  const ids = numbers.map((number) => stampedLinesOf(note, number - 1, number)[0]?.id);
   return { warnings, findings: findings.filter(({ line }) => ids.includes(line)) };
 }
 

@@ -8,7 +8,7 @@ import { hasSeen, type Stamp } from '../notes/stamps/version-vector.ts';
 import { isMechanical, type EditRef, type StampedLine } from '../notes/stamps/lines.ts';
 import { alignLines } from '../notes/stamps/merge.ts';
 import { pairTexts } from '../notes/stamps/pair-lines.ts';
-import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyStep } from '../notes/stamps/steps.ts';
 import { wordLevelChange, commonText } from './common-text.ts';
 import { reviewRepetitions } from './warnings/review.ts';
@@ -88,11 +88,11 @@ function lastUnseenEdit(note: StampedNote, other: StampedNote): EditRef | null {
 function mergedLines(first: PartedVersion, second: PartedVersion, stamp: Stamp): StampedLine[] {
   const takes = (side: PartedVersion, other: PartedVersion): StampedLine[] => {
     const name = other.lastEdit ?? { editor: '', sequence: 0, atMs: 0 };
-    const lines = linesOf(applyStep(side.note, other.changes.map(side.changes), stamp, name));
+    const lines = stampedLinesOf(applyStep(side.note, other.changes.map(side.changes), stamp, name));
     return lines.map((line) => (line.stamp === stamp ? { ...line, edit: other.lastEdit } : line));
   };
   const [ofFirst, ofSecond] = [takes(first, second), takes(second, first)];
-  const ids = new Map([first, second].map((side) => [side, new Set(linesOf(side.note).map(({ id }) => id))]));
+  const ids = new Map([first, second].map((side) => [side, new Set(stampedLinesOf(side.note).map(({ id }) => id))]));
   const has = (side: PartedVersion, { id }: StampedLine): boolean => ids.get(side)?.has(id) === true;
   return ofFirst.map((line, i) => {
     const rival = ofSecond[i];

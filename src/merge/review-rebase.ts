@@ -5,16 +5,16 @@
  */
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { Stamp } from '../notes/stamps/version-vector.ts';
-import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
 import type { TextRange } from '../notes/text/text-range.ts';
-import { reasonOf } from '../text/warning-reasons.ts';
+import { warningReasonOf } from '../text/warning-reasons.ts';
 import { fitWarnings } from '../notes/text/fit-warnings.ts';
 import type { MergeWarning } from '../notes/text/merge-warnings.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { EditorId } from '../notes/types.ts';
 import { findSuspectSentences } from './warnings/suspect-sentences.ts';
-import { warningsOf } from './warnings/merge-warnings.ts';
+import { warningsForRange } from './warnings/merge-warnings.ts';
 import type { Review } from './warnings/review.ts';
 import { canMergeByPosition, mergeByRules, type Closeness } from './can-merge-by-position.ts';
 import { quotesIn } from './passages/quotes.ts';
@@ -60,14 +60,14 @@ export function reviewRebase(
   // The other author may have warned first, and seen only the beginning of these edits. The log replaces that warning with the new one.
   const flagged = flaggedLines(
     present.text,
-    warnings.filter(({ id }) => reasonOf(id) !== 'merged'),
+    warnings.filter(({ id }) => warningReasonOf(id) !== 'merged'),
   );
   const passages = disputedPassages(edits, present.text).filter(
     (passage) => !lineNumbers(present.text, mapped(passage, rebased)).some((number) => flagged.has(number)),
   );
   if (passages.length === 0) return null;
 
-  const [stamp, lines] = [nextStamp(), linesOf(present)];
+  const [stamp, lines] = [nextStamp(), stampedLinesOf(present)];
   const added = passages.map((passage) => {
     const written = [textAfter(theirs, passage, base), textAfter(own.changes, passage, base)] as const;
     const { start, text, versions } = findSuspectSentences(textAfter(rebased, passage, base), written);
@@ -77,7 +77,7 @@ export function reviewRebase(
     const names = editors.map((editor) => (editor === null ? null : { editor, sequence: 0, atMs }));
     const origin = { line, stamp, edits: mapSides((side) => names[side] ?? null) };
     return {
-      warnings: warningsOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
+      warnings: warningsForRange({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
       finding: { kind: 'warning', line, editors: editors.filter((editor) => editor !== null) } as const,
     };
   });

@@ -1,6 +1,6 @@
 import { sameEdit, type EditRef, type StampedLine } from '../notes/stamps/lines.ts';
 import { isRepeated, repeatedEdit } from '../notes/stamps/repeated-edits.ts';
-import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../notes/stamps/version-vector.ts';
 
 /**
@@ -11,13 +11,13 @@ import { hasSeen } from '../notes/stamps/version-vector.ts';
  */
 export function withSupersededEdits(note: StampedNote, other: StampedNote, arrived: readonly EditRef[]): StampedNote {
   if (other.repeated.length === 0) return note;
-  const replayed = linesOf(other).filter(
+  const replayed = stampedLinesOf(other).filter(
     (line) => !hasSeen(note.vector, line.stamp) && isRepeated(other.repeated, line),
   );
   if (replayed.length === 0) return note;
 
   const received = [...arrived, ...[...note.repeated, ...note.earlier].map(({ edit }) => edit)];
-  const lastEdits = new Map(linesOf(note).map(({ id, edit }) => [id, edit]));
+  const lastEdits = new Map(stampedLinesOf(note).map(({ id, edit }) => [id, edit]));
   const isSuperseded = ({ id, edit }: StampedLine): boolean => !sameEdit(lastEdits.get(id) ?? null, edit);
   const superseded = other.repeated.flatMap(({ edit }) => {
     const lines = replayed.filter((line) => sameEdit(line.edit, edit) && isSuperseded(line));

@@ -1,5 +1,5 @@
 import { appendAccepted } from './append.ts';
-import { applyChanges, isVoter, promotableLearners, spareVotes, voteRuleOf, votersOf } from './configuration.ts';
+import { applyConfigurationChanges, isVoter, promotableLearners, spareVotes, voteRuleOf, votersOf } from './configuration.ts';
 import { appendConfiguration, changeBlockedBy } from './membership.ts';
 import { isPresent, silentForMs } from './peer-contact.ts';
 import { startRound } from './replication.ts';
@@ -63,7 +63,7 @@ export function moveVotes(core: Core): void {
   const { configuration } = core.log;
   const changes = voteRuleOf(configuration) === 'keep' ? changesToKeep(core, role) : changesToShrink(core, role);
   if (changes.length === 0) return;
-  appendConfiguration(core, role, applyChanges(configuration, changes), changes, core.self);
+  appendConfiguration(core, role, applyConfigurationChanges(configuration, changes), changes, core.self);
 }
 
 /** Returns the voters that are resting, and those that have been unresponsive for a long time. */

@@ -5,9 +5,9 @@
 import type { TextRange } from '../notes/text/text-range.ts';
 import type { CommentThread } from './comment-threads.ts';
 import { continuingPositions } from './continued-words.ts';
-import { insertionOf } from './suggested-insertions.ts';
+import { suggestedInsertionOf } from './suggested-insertions.ts';
 import { readRewording } from './suggestions.ts';
-import { endsSentence, tokensOf, weightOf, wordsOf } from './tokens.ts';
+import { endsSentence, tokensOf, wordWeightOf, wordsOf } from './tokens.ts';
 
 /** The number of characters on each side of a passage that identify its sentence. */
 const sentenceReach = 200;
@@ -23,7 +23,7 @@ export class SuggestedSentence {
   static of({ comments }: CommentThread, text: string, passage: TextRange): SuggestedSentence | null {
     const wording = readRewording(comments[0]);
     if (wording === null) return null;
-    const insertion = insertionOf(wording.before, wording.after);
+    const insertion = suggestedInsertionOf(wording.before, wording.after);
     const matters = insertion === null ? isAmbiguous(wording.before, text) : continuingPositions(insertion).length > 0;
     return matters ? new SuggestedSentence(wordsAround(text, passage, sentenceReach)) : null;
   }
@@ -62,4 +62,4 @@ function wordsAround(text: string, { from, to }: TextRange, reach: number): stri
   return wordsOf(sentence.join('').toLowerCase()).filter((word) => word !== '[x]');
 }
 
-const weightOfAll = (words: readonly string[]): number => words.reduce((sum, word) => sum + weightOf(word), 0);
+const weightOfAll = (words: readonly string[]): number => words.reduce((sum, word) => sum + wordWeightOf(word), 0);

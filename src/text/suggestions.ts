@@ -16,7 +16,7 @@ import {
   type NoteComment,
 } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
-import { insertionOf, quotesTooLittle, type SuggestedInsertion } from './suggested-insertions.ts';
+import { suggestedInsertionOf, quotesTooLittle, type SuggestedInsertion } from './suggested-insertions.ts';
 import { presentWording, type SlicedText, type SuggestedWording } from './suggestion-places.ts';
 
 export type { SuggestedWording };
@@ -73,7 +73,7 @@ function parseRewording(text: string): SuggestedWording | null {
 export function suggestionOf(thread: CommentThread, note: SlicedText): Suggestion | null {
   const rewording = readRewording(thread.comments[0]);
   if (rewording === null) return null;
-  const insertion = insertionOf(rewording.before, rewording.after);
+  const insertion = suggestedInsertionOf(rewording.before, rewording.after);
   const changes = placesOf(thread).flatMap((place) => {
     const present = presentWording(place, rewording, note);
     const change = present && changeAt(present.passage, present, note);
@@ -185,7 +185,7 @@ export function changeAt(place: TextRange, rewording: SuggestedWording, note: Sl
   const passage = new CommentFreeText(note.slice(place.from, place.to));
   if (passage.text !== rewording.before || isInserted(place, rewording, note)) return null;
   if (fillsOccupiedCell(place, rewording, note)) return null;
-  const insertion = insertionOf(rewording.before, rewording.after);
+  const insertion = suggestedInsertionOf(rewording.before, rewording.after);
   if (insertion !== null && splitsLine(place, insertion, note)) return null;
   const { from, to, insert } = replacedWords(rewording);
   return {

@@ -46,7 +46,7 @@ export function hasWords(text: string): boolean {
 }
 
 /** A word's length, capped so that one long word or URL doesn't outweigh the rest. */
-export function weightOf(word: string): number {
+export function wordWeightOf(word: string): number {
   return Math.min(word.length, 5);
 }
 

@@ -14,6 +14,6 @@ export function warningId(reason: MergeWarningReason, hash: number): number {
   return reasons.indexOf(reason) * warningHashes + (hash % warningHashes);
 }
 
-export function reasonOf(id: number): MergeWarningReason {
+export function warningReasonOf(id: number): MergeWarningReason {
   return reasons[Math.floor(id / warningHashes)] ?? 'merged';
 }

@@ -18,7 +18,7 @@ type PictureConverter = (name: string) => Promise<WordPicture | null>;
  * Returns this laptop's local text of each note. When exporting several, skips any that are deleted meanwhile. Throws
  * TooLargeForWordError.
  */
-export async function readNotes(
+export async function readNotesToExport(
   member: MemberWithNotes,
   chosen: readonly string[],
   untitled: string,

@@ -7,7 +7,7 @@ import { logSentence } from '../../renderer/screens/raft/log-sentence.ts';
 import { logLines } from '../../src/cluster/log-lines.ts';
 import { NotesState } from '../../src/notes/state/state-machine.ts';
 import {
-  applyChanges,
+  applyConfigurationChanges,
   changesOnLeavingJoint,
   emptyConfiguration,
   withoutOldVoters,
@@ -50,7 +50,7 @@ function history(...steps: readonly (readonly ConfigurationChange[])[]): LogEntr
   const entries: LogEntry[] = [];
   let configuration = emptyConfiguration;
   for (const changes of steps) {
-    configuration = applyChanges(configuration, changes);
+    configuration = applyConfigurationChanges(configuration, changes);
     entries.push(entry(entries.length + 1, configuration, changes));
     if (configuration.votersOutgoing.length === 0) continue;
     const leaving = changesOnLeavingJoint(configuration, changes);

@@ -6,7 +6,7 @@ import { mergeRuleBased } from '../../src/merge/merge-rule-based.ts';
 import type { ConflictSigner } from '../../src/merge/passages/settle-passage.ts';
 import { logWriter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { EditRef } from '../../src/notes/stamps/lines.ts';
-import { linesOf, stampWhole, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, stampWhole, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 
 /** One edit, written as the text around it: `at {nine>ten}` replaces “nine” after the first “at ”. */
@@ -81,7 +81,7 @@ export function mergeBothWays(a: StampedNote, b: StampedNote, merger: string, lo
     );
   const contentOf = ({ note, findings }: CheckedMerge): string =>
     [
-      ...linesOf(note).map(({ id, text, edit }) => `${id} ${edit?.sequence ?? 0} ${text}`),
+      ...stampedLinesOf(note).map(({ id, text, edit }) => `${id} ${edit?.sequence ?? 0} ${text}`),
       JSON.stringify(findings),
     ].join('\n');
   const result = by(merger, a, b);

@@ -3,7 +3,7 @@ import { stripRemovedWriters } from '../../src/sync/drafts/strip-removed-writers
 import { mergeChecked, type CheckedMerge } from '../../src/merge/gate/gate.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import { linesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { committed, edited, log, merge, sign, type Change } from './apart.ts';
 import { brokenMerger, type Damage } from './broken-merger.ts';
 
@@ -39,10 +39,10 @@ const drops =
 describe('stamps', () => {
   it("only lines that a rule rewrites or restores get the merge's stamp", () => {
     const start = byEva('- tents\n- maps\n- stove');
-    const maps = { ...linesOf(start)[1]!, isChosen: false };
+    const maps = { ...stampedLinesOf(start)[1]!, isChosen: false };
     const merger = brokenMerger((lines) => [...writes('- tents', '* tents')(lines), maps]);
     const [ana, bo] = [edited(start, 'Ana', ['{stove>gas}'], log), edited(start, 'Bo', ['{- maps\n>}'])];
-    const lines = linesOf(mergeChecked(ana, bo, () => stamp, sign, merger).note);
+    const lines = stampedLinesOf(mergeChecked(ana, bo, () => stamp, sign, merger).note);
     expect(lines.map((line) => `${line.text} ${line.stamp.writer}`)).toEqual([
       '* tents merger',
       `- gas ${log}`,
@@ -183,7 +183,7 @@ describe('line order', () => {
     const [ana, bo] = [edited(start, 'Ana', ['{fuse>bulb}'], log), edited(start, 'Bo', ['{close>shut}'])];
     const { note } = mergeChecked(ana, bo, () => stamp, sign, brokenMerger(damage));
     expect(note.text.toString()).toBe('- unplug\n- open\n- bulb\n- shut');
-    const oldIds = linesOf(note)
+    const oldIds = stampedLinesOf(note)
       .map(({ id }) => id)
       .filter((id) => start.runs.usesId(id, 1));
     expect(oldIds).toEqual([...oldIds].sort((a, b) => a - b));

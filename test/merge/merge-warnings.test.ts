@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { positionMerger } from '../../src/merge/merge-by-position.ts';
 import { decodeDraft, encodeDraft } from '../../src/notes/stamps/encoding.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
-import { reasonOf } from '../../src/text/warning-reasons.ts';
+import { warningReasonOf } from '../../src/text/warning-reasons.ts';
 import { committed, edited, log, merge, type Change } from './apart.ts';
 
 type Example = [base: string, ana: Change[], bo: Change[]];
@@ -82,7 +82,7 @@ it.each<[string, Example]>([
 
 /** Returns each warning's reason, followed by Ana's and Bo's text. */
 function cardsOf(example: Example): (string | null)[][] {
-  return merged(example).warnings.map(({ id, sides }) => [reasonOf(id), ...sides.map(({ text }) => text)]);
+  return merged(example).warnings.map(({ id, sides }) => [warningReasonOf(id), ...sides.map(({ text }) => text)]);
 }
 
 describe('near-duplicate text', () => {

@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { interruptsSplit } from '../../src/merge/can-merge-by-position.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
-import { linesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { committed, edited, log, merge, mergedBy, sign } from './apart.ts';
 import { committed as asCommitted } from './random/play.ts';
 import { formatConflicts, stories, typed, type Action } from './typing.ts';
@@ -123,7 +123,7 @@ it('a new line between the parts of a split line keeps its author', () => {
   const ana = edited(split, 'Ana', ['beans{>\n- green tea}']);
   const bo = edited(base, 'Bo', ['salt{> and}']);
 
-  const lines = linesOf(merge(ana, bo).note);
+  const lines = stampedLinesOf(merge(ana, bo).note);
   expect(lines.map(({ text }) => text)).toEqual(['- rice beans', '- green tea', '- salt and pepper']);
   expect(lines.slice(1).map(({ edit }) => edit?.editor)).toEqual(['Ana', 'Bo']);
 });
@@ -133,7 +133,7 @@ it('an untouched line between the parts of a split line keeps its author', () =>
   const ana = edited(base, 'Ana', ['salt{ >\n- }', '{- rice beans oil\n>}', 'salt{>\n- rice beans oil}']);
   const bo = edited(base, 'Bo', ['salt{ >\n- }', 'oil{>\n- plum jam}']);
 
-  const lines = linesOf(merge(ana, bo).note).filter(({ text }) => text === '- green tea');
+  const lines = stampedLinesOf(merge(ana, bo).note).filter(({ text }) => text === '- green tea');
   expect(lines.map(({ edit }) => edit?.editor)).toEqual(['Dee']);
 });
 

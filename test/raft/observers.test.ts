@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyChanges, spareVotes } from '../../src/raft/configuration.ts';
+import { applyConfigurationChanges, spareVotes } from '../../src/raft/configuration.ts';
 import { asLogIndex, asRequestId, asTerm, type ConfigurationChange, type MessageBody } from '../../src/raft/types.ts';
 import { A, B, C, D, TestMember, appendRequest, changesOf, configurationOf } from './support/test-member.ts';
 
@@ -58,7 +58,7 @@ describe('An observer', () => {
     ask(leader, changesOf('remove', D));
     const { configuration } = leader.status;
     expect(configuration).toStrictEqual(configurationOf([A, B, C]));
-    expect(applyChanges(configuration, changesOf('add-learner', D))).toStrictEqual(configurationOf([A, B, C], [D]));
+    expect(applyConfigurationChanges(configuration, changesOf('add-learner', D))).toStrictEqual(configurationOf([A, B, C], [D]));
   });
 
   it('cannot also be a voter: followers reject such a configuration', () => {

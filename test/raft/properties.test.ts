@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  applyChanges,
+  applyConfigurationChanges,
   emptyConfiguration,
   hasEffect,
   isMember,
@@ -291,7 +291,7 @@ describe('A configuration change', () => {
         const possible = changes.filter(
           (change) => hasEffect(old, change) && (change.type === 'add-learner' || isMember(old, change.member)),
         );
-        const appended = applyChanges(old, possible);
+        const appended = applyConfigurationChanges(old, possible);
         const after = withoutOldVoters(appended);
         fc.pre(after.voters.length > 0);
         for (const name of names) {

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { readNotes } from '../../src/word/read-source.ts';
+import { readNotesToExport } from '../../src/word/read-source.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 
@@ -17,5 +17,5 @@ it('an export lists the notes that have merge warnings', async () => {
   await office.gather();
 
   const unsettled = [{ note, versions: 0, doubts: 1, suggestions: 0 }];
-  expect(await office.time.finish(readNotes(ana, [note, settled], ''))).toMatchObject({ unsettled });
+  expect(await office.time.finish(readNotesToExport(ana, [note, settled], ''))).toMatchObject({ unsettled });
 });

@@ -7,7 +7,7 @@ import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
 import { contentOf, frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
 import { expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
-import { asIndentation, isBlank, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
+import { asIndentation, isBlankOrEmptyQuote, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { moveOutsidePairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { passageIn } from '../../../src/markdown/typing/passages.ts';
@@ -116,7 +116,7 @@ export const insertDetails =
     const { first, last } = selectedBlockLines(state);
     if (frameAt(state, first.from)?.name === 'FrontMatter') return refuseFormat(view);
     const isApart = (number: number): boolean =>
-      number < 1 || number > state.doc.lines || isBlank(state.doc.line(number));
+      number < 1 || number > state.doc.lines || isBlankOrEmptyQuote(state.doc.line(number));
     return enclose(
       view,
       isApart(first.number - 1) ? above : ['', ...above],

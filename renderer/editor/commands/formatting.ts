@@ -5,7 +5,7 @@ import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import {
   blankLineOf,
   continuationOf,
-  isBlank,
+  isBlankOrEmptyQuote,
   lineMarksAt,
   linesBetween,
   type LineMarks,
@@ -37,7 +37,7 @@ export const insertBlock =
     const indented = (lines: string): string => lines.replaceAll('\n', `\n${indentation}`);
     const gap = (sameLine: string, neighbour: number): string => {
       if (sameLine.trim() !== '') return `\n${blankLineOf(marks)}${indented('\n')}`;
-      return neighbour >= 1 && neighbour <= doc.lines && !isBlank(doc.line(neighbour)) ? indented('\n') : '';
+      return neighbour >= 1 && neighbour <= doc.lines && !isBlankOrEmptyQuote(doc.line(neighbour)) ? indented('\n') : '';
     };
     const before = gap(marks.marker + marks.heading + doc.sliceString(textFrom, at), line.number - 1);
     view.dispatch({
@@ -62,7 +62,7 @@ export function toggleBlock(mark: string): FormatToggle {
     const { first, last } = selectedBlockLines(state);
     const takesMark = (line: Line): boolean => {
       const frame = frameAt(state, line.from);
-      return isQuote ? frame?.name !== 'FrontMatter' : frame === null && (first.from === last.from || !isBlank(line));
+      return isQuote ? frame?.name !== 'FrontMatter' : frame === null && (first.from === last.from || !isBlankOrEmptyQuote(line));
     };
     const changed = linesBetween(state, first.from, last.to)
       .filter(takesMark)

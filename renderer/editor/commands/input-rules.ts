@@ -6,7 +6,7 @@ import { inlineTexts, nestedParts, expandToAtomicSpans } from '../../../src/mark
 import { editOf, type KeyEdit } from '../../../src/markdown/typing/key-edit.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { addressOf, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import { addressOf, pairsAt, innerRangeOf } from '../../../src/markdown/typing/pairs.ts';
 import { apart, splitAtMarks, trimRange } from './styles.ts';
 
 /** The typing rules ignore this event, while autocompletion treats it as typing. */
@@ -113,7 +113,7 @@ function asLinkBrackets(state: EditorState, mark: { readonly from: number; reado
 /** Whether the range is in code, a formula or a URL, where symbols are literal. */
 function isInSource(state: EditorState, range: KeyEdit): boolean {
   const sources = pairsAt(state, range).flatMap((pair) =>
-    pair.kind === 'code' || pair.kind === 'unit' ? textOf(pair) : (addressOf(pair) ?? []),
+    pair.kind === 'code' || pair.kind === 'unit' ? innerRangeOf(pair) : (addressOf(pair) ?? []),
   );
   const address = nodeAround(state, range.from, 1, ['URL']);
   const isPartOfAddress = address !== null && contains(address, range) && !contains(range, address);
@@ -132,7 +132,7 @@ function textAfterSign(state: EditorState, { from, to, text }: KeyEdit): Transac
   if (sign?.isAlsoText !== true) return null;
   const isOnePlainText =
     !/[\n|]/.test(state.sliceDoc(from, to)) &&
-    pairsAt(state, { from, to }).every((pair) => contains(textOf(pair), { from, to }));
+    pairsAt(state, { from, to }).every((pair) => contains(innerRangeOf(pair), { from, to }));
   if (!isOnePlainText || state.sliceDoc(from - 1, from) !== open || state.sliceDoc(to, to + 1) !== sign.close)
     return null;
   return {

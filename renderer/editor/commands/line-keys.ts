@@ -7,7 +7,7 @@ import {
   asIndentation,
   blankLineOf,
   continuationOf,
-  isBlank,
+  isBlankOrEmptyQuote,
   itemAround,
   lineMarksAt,
   nextItemOf,
@@ -21,7 +21,7 @@ import {
   moveOutsidePairs,
   pairsAround,
   pairsAt,
-  textOf,
+  innerRangeOf,
 } from '../../../src/markdown/typing/pairs.ts';
 import { isJustTyped } from '../../../src/markdown/typing/typing-state.ts';
 import type { TextRange } from '../../../src/notes/text/text-range.ts';
@@ -165,7 +165,7 @@ function withoutMark(state: EditorState, marks: LineMarks): TransactionSpec {
 }
 
 function isInItemOrQuote(state: EditorState, end: number): boolean {
-  return !isBlank(state.doc.lineAt(end)) && nodeAround(state, end, -1, itemsAndQuotes) !== null;
+  return !isBlankOrEmptyQuote(state.doc.lineAt(end)) && nodeAround(state, end, -1, itemsAndQuotes) !== null;
 }
 
 /**
@@ -208,7 +208,7 @@ function frameBeside(state: EditorState, direction: 1 | -1): Frame | null {
   const { head } = state.selection.main;
   const { line, textFrom } = lineMarksAt(state, head);
   const [edge, beside] = direction === 1 ? [line.to, line.to + 1] : [textFrom, line.from - 1];
-  if (head !== edge || isBlank(line) || beside < 0 || beside > state.doc.length) return null;
+  if (head !== edge || isBlankOrEmptyQuote(line) || beside < 0 || beside > state.doc.length) return null;
   return frameAt(state, beside);
 }
 
@@ -258,7 +258,7 @@ export const skipMarksBeforeDelete =
       const at = anchor;
       const pair = pairsAt(state, { from: at, to: at }).find(({ from, to }) => at === (direction === 1 ? from : to));
       if (pair === undefined) break;
-      const text = textOf(pair);
+      const text = innerRangeOf(pair);
       if (text.from === text.to) {
         view.dispatch({ changes: { from: pair.from, to: pair.to }, userEvent: 'delete.selection' });
         return true;
@@ -282,7 +282,7 @@ export const skipRemarkMark =
     const { state } = view;
     const { empty, head } = state.selection.main;
     if (!empty || (direction === -1 && isJustTyped(state, head))) return false;
-    const remarks = pairsAround(state, head).filter((pair) => isRemark(pair) && textOf(pair).from < textOf(pair).to);
+    const remarks = pairsAround(state, head).filter((pair) => isRemark(pair) && innerRangeOf(pair).from < innerRangeOf(pair).to);
     const deleted = direction === 1 ? head : head - 1;
     const mark = remarks.flatMap(marksOf).find(({ from, to }) => from <= deleted && deleted < to);
     if (mark !== undefined) view.dispatch({ selection: { anchor: direction === 1 ? mark.to : mark.from } });

@@ -4,7 +4,7 @@ import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import {
-  isBlank,
+  isBlankOrEmptyQuote,
   itemAround,
   lineMarksAt,
   linesBetween,
@@ -164,7 +164,7 @@ function firstNumbersIn(state: EditorState, item: SyntaxNode): TextRange[] {
     const mark = name === 'OrderedList' ? markOf(node.getChild('ListItem') ?? node) : null;
     if (mark === null || state.sliceDoc(mark.from, mark.to - 1) === '1') return;
     const { from } = state.doc.lineAt(mark.from);
-    if (from > item.from && !isBlank(state.doc.lineAt(from - 1))) numbers.push({ from: mark.from, to: mark.to - 1 });
+    if (from > item.from && !isBlankOrEmptyQuote(state.doc.lineAt(from - 1))) numbers.push({ from: mark.from, to: mark.to - 1 });
   });
   return numbers;
 }

@@ -11,7 +11,7 @@ import { endsWithHardBreak } from '../../../src/markdown/typing/hard-breaks.ts';
 import {
   asIndentation,
   blankLineOf,
-  isBlank,
+  isBlankOrEmptyQuote,
   itemAround,
   lineMarksAt,
   neighbourOf,
@@ -67,7 +67,7 @@ export const moveKeys: readonly KeyBinding[] = [
 
 /** `above` is a position in the line that will precede the moved lines. */
 function blankLineAbove(state: EditorState, own: TextRange, above: number): string {
-  if (above < 0 || isBlank(state.doc.lineAt(above)) || !needsBlankLine(state, own)) return '';
+  if (above < 0 || isBlankOrEmptyQuote(state.doc.lineAt(above)) || !needsBlankLine(state, own)) return '';
   return `${blankLineOf(lineMarksAt(state, own.from))}\n`;
 }
 
@@ -149,7 +149,7 @@ function exchangeOfBlocks(state: EditorState, first: Line, last: Line, direction
 /** Returns the line to swap with. A block that needs a blank line above it skips over blank lines. */
 function lineToPass(state: EditorState, own: TextRange, direction: Direction): Line | null {
   let line = lineBeside(state, own, direction);
-  while (line !== null && isBlank(line) && needsBlankLine(state, own)) line = lineBeside(state, line, direction);
+  while (line !== null && isBlankOrEmptyQuote(line) && needsBlankLine(state, own)) line = lineBeside(state, line, direction);
   return line;
 }
 
@@ -204,7 +204,7 @@ const quotesOf = (state: EditorState, { from }: Line): string =>
 /** Extends a range to whole lines, dropping the trailing blank lines that an item in a quote can have. */
 function wholeLines({ doc }: EditorState, { from, to }: TextRange): TextRange {
   let last = doc.lineAt(to);
-  while (isBlank(last) && last.from > from) last = doc.lineAt(last.from - 1);
+  while (isBlankOrEmptyQuote(last) && last.from > from) last = doc.lineAt(last.from - 1);
   return { from: doc.lineAt(from).from, to: last.to };
 }
 

@@ -10,7 +10,7 @@ import {
   pairsAround,
   pairsAt,
   styleOf,
-  textOf,
+  innerRangeOf,
 } from '../../../src/markdown/typing/pairs.ts';
 import type { Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
@@ -108,7 +108,7 @@ function toggleAtCursor(state: EditorState, head: number, marks: PairMarks): Tra
   const pair = around.find((each) => isOf(each, marks));
   if (pair !== undefined) {
     const inner = around.filter((each) => contains(pair, each) && each !== pair);
-    const isAtEnd = moveOutsidePairs(state, head) >= pair.to && inner.every((each) => head >= textOf(each).to);
+    const isAtEnd = moveOutsidePairs(state, head) >= pair.to && inner.every((each) => head >= innerRangeOf(each).to);
     if (!isAtEnd || justMarked.has(state.doc)) return toggleIn(state, pair, marks);
     return { selection: { anchor: pair.to }, effects: setStyles.of(inner.flatMap((each) => styleOf(each) ?? [])) };
   }
@@ -130,7 +130,7 @@ const sample = '…';
 function togglePairAtCursor(state: EditorState, head: number, marks: PairMarks): TransactionSpec {
   const pair = pairsAround(state, head).find((each) => isOf(each, marks));
   if (pair !== undefined) {
-    const isLeaving = head >= textOf(pair).to && !justMarked.has(state.doc);
+    const isLeaving = head >= innerRangeOf(pair).to && !justMarked.has(state.doc);
     return isLeaving ? { selection: { anchor: pair.to } } : toggleIn(state, pair, marks);
   }
   // At the end of a word, start a new subscript or superscript instead of formatting the word.

@@ -1,6 +1,6 @@
 /** Until someone taps the text, the cursor is in a place that nobody chose, usually before the first word. */
 import { ViewPlugin, type EditorView } from '@codemirror/view';
-import { isBlank, lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { isBlankOrEmptyQuote, lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 
 export const cursorPlacement = ViewPlugin.define(() => ({ isPlaced: false }), {
   eventObservers: {
@@ -25,7 +25,7 @@ function startLastLine(view: EditorView): void {
   const { state } = view;
   const { doc } = state;
   let last = doc.lines;
-  while (last > 0 && isBlank(doc.line(last))) last -= 1;
+  while (last > 0 && isBlankOrEmptyQuote(doc.line(last))) last -= 1;
   const lineBreaks = last === 0 ? 0 : lineMarksAt(state, doc.line(last).from).marker === '' ? 2 : 1;
   const insert = '\n'.repeat(Math.max(0, lineBreaks - (doc.lines - last)));
   view.dispatch({

@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { clamp, contains, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
-import { marksOf, pairsAround, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
+import { marksOf, pairsAround, innerRangeOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
 import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { copiedCells } from './copied-cells.ts';
@@ -31,8 +31,8 @@ function copiedRange(state: EditorState, range: TextRange): string {
     pairsAround(state, at).filter((pair) => pair.kind !== 'symbol' && !contains(pair, state.selection.main));
   const [opened, closed] = [cutAt(from), cutAt(to)];
   if (opened.length + closed.length === 0) return state.sliceDoc(from, to);
-  for (const pair of opened) from = clamp(from, textOf(pair));
-  for (const pair of closed) to = clamp(to, textOf(pair));
+  for (const pair of opened) from = clamp(from, innerRangeOf(pair));
+  for (const pair of closed) to = clamp(to, innerRangeOf(pair));
   const rewrite = new Rewrite(state, [...opened, ...closed]);
   const marks = (pairs: Pair[], side: 0 | 1): TextRange[] => pairs.map((pair) => marksOf(pair)[side]);
   rewrite.change([

@@ -3,7 +3,7 @@ import type { EditorState } from '@codemirror/state';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, intersectRanges } from '../../../src/markdown/typing/nodes.ts';
-import { pairsAt, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
+import { pairsAt, innerRangeOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
 import { passageIn } from '../../../src/markdown/typing/passages.ts';
 import { cellsOf } from '../../../src/markdown/typing/table-cells.ts';
 import type { TextRange } from '../../../src/notes/text/text-range.ts';
@@ -32,6 +32,6 @@ export function emptyCellsAt(state: EditorState, range: TextRange): TextRange[] 
 function fitToPair(passage: TextRange, pair: Pair): TextRange {
   if (pair.to <= passage.from || passage.to <= pair.from) return passage;
   const hasWords = pair.kind === 'style' || (pair.kind === 'wrapper' && !pair.close.includes('](attachments/'));
-  const [inner] = hasWords && contains(pair, passage) ? intersectRanges(passage, [textOf(pair)]) : [];
+  const [inner] = hasWords && contains(pair, passage) ? intersectRanges(passage, [innerRangeOf(pair)]) : [];
   return inner ?? { from: Math.min(passage.from, pair.from), to: Math.max(passage.to, pair.to) };
 }

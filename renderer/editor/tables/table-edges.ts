@@ -5,7 +5,7 @@ import { EditorSelection, EditorState } from '@codemirror/state';
 import type { ChangeSpec, Extension } from '@codemirror/state';
 import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { blankLineOf, isBlank, lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { blankLineOf, isBlankOrEmptyQuote, lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { cellAt, tableOf } from '../../../src/markdown/typing/table-cells.ts';
 
 export function moveTo(view: EditorView, position: number): boolean {
@@ -48,10 +48,10 @@ export const backspaceIntoTable: Command = (view) => {
   const isAtStart = selection.main.empty && selection.main.head === textFrom && marker + heading === '';
   if (readOnly || !isAtStart || line.number === 1 || tableOf(state, line) !== null) return false;
   const before = doc.line(line.number - 1);
-  const isApart = isBlank(before);
+  const isApart = isBlankOrEmptyQuote(before);
   const place = cellAt(state, isApart ? Math.max(0, before.from - 1) : before.to);
-  if (place === null || (isApart && isBlank(line))) return false;
-  const changes = isBlank(line) ? { from: before.to, to: line.to } : [];
+  if (place === null || (isApart && isBlankOrEmptyQuote(line))) return false;
+  const changes = isBlankOrEmptyQuote(line) ? { from: before.to, to: line.to } : [];
   view.dispatch({ changes, selection: { anchor: place.cell.to }, scrollIntoView: true, userEvent: 'delete' });
   return true;
 };
@@ -64,7 +64,7 @@ export const separateTextFromTable: Extension = EditorState.transactionFilter.of
   changes.iterChanges((from, _to, at, _end, inserted) => {
     const line = state.doc.lineAt(from);
     // A leading pipe means that the user is typing a new row.
-    if (line.number === 1 || !isBlank(line) || !/^[^\s|]/.test(inserted.sliceString(0, 1))) return;
+    if (line.number === 1 || !isBlankOrEmptyQuote(line) || !/^[^\s|]/.test(inserted.sliceString(0, 1))) return;
     if (tableOf(state, state.doc.line(line.number - 1)) === null) return;
     blankLines.push({ from: at - (from - line.from), insert: `${blankLineOf(lineMarksAt(state, from))}\n` });
   });

@@ -9,7 +9,7 @@ import {
   type SavedState,
 } from '../protocol/protocol.ts';
 import { ClientCalls, type CallResponse } from './client-calls.ts';
-import { commonLength, snapshotIndex } from './logs.ts';
+import { commonLength, lastIncludedIndexOf } from './logs.ts';
 import { mergeWitnesses, noWitnesses, type ReadWitnesses } from './read-witnesses.ts';
 
 /** One event at one server, with the program's answer. Both logs start at index 1, so most rules can ignore snapshots. */
@@ -146,7 +146,7 @@ export class ClusterFacts {
     const transition = { ...answer, me, event, before, after, keptEntries, reply: replyIn(answer.sent), responses };
 
     server.state = after;
-    server.highestCommitIndex = Math.max(server.highestCommitIndex, before.commitIndex, snapshotIndex(after));
+    server.highestCommitIndex = Math.max(server.highestCommitIndex, before.commitIndex, lastIncludedIndexOf(after));
     if (answer.save !== null) server.saved = { ...server.saved, ...answer.save };
     if (event.event === 'compact' && answer.save?.snapshot?.data) this.savedSnapshots.add(answer.save.snapshot.data);
     if (event.event === 'start') server.lastApplied = 0;
@@ -159,11 +159,11 @@ export class ClusterFacts {
   /** Returns the entries that a snapshot replaced, taken from the server's previous log or from the sender's. */
   #discarded(event: ProgramEvent, state: CheckedState): CheckedEntry[] {
     const before = this.server(event.me).state;
-    const isInstalled = event.event === 'InstallSnapshot' && snapshotIndex(state) !== snapshotIndex(before);
+    const isInstalled = event.event === 'InstallSnapshot' && lastIncludedIndexOf(state) !== lastIncludedIndexOf(before);
     const source = (isInstalled ? this.inTerm(event.from, event.args.term).ledLog : null) ?? before.log;
     // Only a faulty snapshot reaches beyond its source.
     const unknown = { term: state.snapshot?.lastIncludedTerm ?? 0, command: null };
-    return Array.from({ length: snapshotIndex(state) }, (_, position) => source[position] ?? unknown);
+    return Array.from({ length: lastIncludedIndexOf(state) }, (_, position) => source[position] ?? unknown);
   }
 
   #recordClients(event: ProgramEvent, appended: readonly CheckedEntry[], step: number): void {
@@ -188,7 +188,7 @@ export class ClusterFacts {
     if (event.event === 'RequestVote' && reply?.isYes) facts.vote ??= event.from;
     if ('reply' in event && isPositiveReply(event))
       (event.event === 'RequestVoteReply' ? facts.voters : facts.confirmers).add(event.from);
-    if (event.event === 'InstallSnapshot' && (reply?.isYes || snapshotIndex(after) >= event.args.lastIncludedIndex))
+    if (event.event === 'InstallSnapshot' && (reply?.isYes || lastIncludedIndexOf(after) >= event.args.lastIncludedIndex))
       facts.acceptedIndex = Math.max(facts.acceptedIndex, event.args.lastIncludedIndex);
     if (event.event === 'AppendEntries' && reply?.isYes)
       facts.acceptedIndex = Math.max(facts.acceptedIndex, event.args.prevLogIndex + event.args.entries.length);

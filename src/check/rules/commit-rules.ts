@@ -5,7 +5,7 @@
 import type { CheckedRule } from '../../api/checked-run/rules.ts';
 import { serverNameOf } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
-import { agreeAt, describeCommand, describeData, snapshotIndex, termAt } from './logs.ts';
+import { agreeAt, describeCommand, describeData, lastIncludedIndexOf, termAt } from './logs.ts';
 
 export function* commitRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, before, after } = step;
@@ -106,5 +106,5 @@ export function* brokenStateMachine(step: Transition, facts: ClusterFacts): Brok
 
 /** An entry covered by the snapshot can only reach the state machine through that snapshot. */
 export function applyRuleFor({ after }: Transition, index: number): CheckedRule {
-  return index <= snapshotIndex(after) ? 'install-snapshot-8' : 'all-servers-1';
+  return index <= lastIncludedIndexOf(after) ? 'install-snapshot-8' : 'all-servers-1';
 }

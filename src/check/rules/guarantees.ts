@@ -7,7 +7,7 @@ import { serverNameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from './cluster-facts.ts';
 import { brokenStateMachine } from './commit-rules.ts';
 import { contradictionOf } from './contradictions.ts';
-import { describeCommand, isSameEntry, termAt } from './logs.ts';
+import { describeCommand, isSameCheckedEntry, termAt } from './logs.ts';
 
 type BrokenGuarantees = Generator<readonly [DamageKind, string]>;
 
@@ -69,7 +69,7 @@ export class Guarantees {
   *#commits({ me, after }: Transition): BrokenGuarantees {
     for (const [position, entry] of after.log.slice(0, after.commitIndex).entries()) {
       const first = (this.#facts.committed[position] ??= { ...entry, by: me, inTerm: after.currentTerm });
-      if (isSameEntry(first, entry)) continue;
+      if (isSameCheckedEntry(first, entry)) continue;
       const [own, other] = [entry, first].map(({ command, term }) => `${describeCommand(command)} of term ${term}`);
       yield [
         'state-machine-safety',
@@ -107,7 +107,7 @@ export class Guarantees {
       const { role, currentTerm, log } = this.#facts.server(id).state;
       if (role !== 'leader') continue;
       for (const [position, entry] of this.#facts.committed.entries()) {
-        if (entry.inTerm >= currentTerm || isSameEntry(entry, log[position])) continue;
+        if (entry.inTerm >= currentTerm || isSameCheckedEntry(entry, log[position])) continue;
         const lost = `${describeCommand(entry.command)}, which ${serverNameOf(entry.by)} committed at index ${position + 1}`;
         yield ['leader-completeness', `${serverNameOf(id)} leads term ${currentTerm} without ${lost}.`];
       }

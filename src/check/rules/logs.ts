@@ -4,12 +4,12 @@ import type { VoteArgs } from '../protocol/protocol.ts';
 
 type Entries = readonly CheckedEntry[];
 
-export function isSameEntry(a: CheckedEntry | undefined, b: CheckedEntry | undefined): boolean {
+export function isSameCheckedEntry(a: CheckedEntry | undefined, b: CheckedEntry | undefined): boolean {
   return a !== undefined && b !== undefined && a.term === b.term && a.command === b.command;
 }
 
 export function agreeAt(a: Entries, b: Entries, index: number): boolean {
-  return isSameEntry(a[index - 1], b[index - 1]);
+  return isSameCheckedEntry(a[index - 1], b[index - 1]);
 }
 
 /** Returns undefined beyond the end of the log. */
@@ -24,7 +24,7 @@ export function lastTerm(log: Entries): number {
 /** Returns the length of the logs' common prefix. */
 export function commonLength(a: Entries, b: Entries): number {
   let length = 0;
-  while (isSameEntry(a[length], b[length])) length += 1;
+  while (isSameCheckedEntry(a[length], b[length])) length += 1;
   return length;
 }
 
@@ -33,7 +33,7 @@ export function isSameLog(a: Entries, b: Entries): boolean {
 }
 
 export function containsAfter(log: Entries, index: number, entries: Entries): boolean {
-  return entries.every((entry, offset) => isSameEntry(entry, log[index + offset]));
+  return entries.every((entry, offset) => isSameCheckedEntry(entry, log[index + offset]));
 }
 
 /** Section 5.4.1: the log with the later last term wins. If the terms are equal, the longer log wins. */
@@ -42,7 +42,7 @@ export function isUpToDate({ lastLogTerm, lastLogIndex }: VoteArgs, log: Entries
 }
 
 /** Returns the last index covered by the snapshot, or 0 if there is none. */
-export function snapshotIndex({ snapshot }: Pick<CheckedState, 'snapshot'>): number {
+export function lastIncludedIndexOf({ snapshot }: Pick<CheckedState, 'snapshot'>): number {
   return snapshot?.lastIncludedIndex ?? 0;
 }
 

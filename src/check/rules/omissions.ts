@@ -5,7 +5,7 @@
 import { serverNameOf, type AppendArgs } from '../protocol/protocol.ts';
 import type { RuleViolation, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { applyRuleFor } from './commit-rules.ts';
-import { isUpToDate, snapshotIndex, termAt } from './logs.ts';
+import { isUpToDate, lastIncludedIndexOf, termAt } from './logs.ts';
 import { isIgnored, resultRules } from './term-rules.ts';
 
 export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
@@ -136,7 +136,7 @@ function* heartbeatOmissions(step: Transition, forgotten: number | undefined, fa
 }
 
 function needsSnapshot({ after }: Transition, follower: number, facts: ClusterFacts): boolean {
-  const index = snapshotIndex(after);
+  const index = lastIncludedIndexOf(after);
   return termAt(facts.server(follower).state.log, index) !== termAt(after.log, index);
 }
 
@@ -156,7 +156,7 @@ function* followerOmissions({ me, before, after, reply, resetsTimer }: Transitio
   const reachable = Math.min(args.leaderCommit, args.prevLogIndex + args.entries.length);
   if (!resetsTimer) yield unresetTimer(me);
   const hint =
-    args.prevLogIndex < snapshotIndex(before)
+    args.prevLogIndex < lastIncludedIndexOf(before)
       ? ' Entries in a snapshot always match: skip them, and store the rest.'
       : '';
   if (!reply?.isYes && termAt(before.log, args.prevLogIndex) === args.prevLogTerm)

@@ -4,13 +4,13 @@
  */
 import { serverNameOf, type InstallArgs } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
-import { agreeAt, describeData, isSameLog, snapshotIndex, termAt } from './logs.ts';
+import { agreeAt, describeData, isSameLog, lastIncludedIndexOf, termAt } from './logs.ts';
 
 export function* snapshotRules(step: Transition, facts: ClusterFacts): BrokenRules {
   if (!facts.hasSnapshots) return;
   const { me, event, before, after } = step;
   yield* event.event === 'InstallSnapshot' ? installRules(step, event, facts) : compactionRules(step, facts);
-  if (snapshotIndex(after) !== snapshotIndex(before)) yield* newSnapshotRules(step, facts);
+  if (lastIncludedIndexOf(after) !== lastIncludedIndexOf(before)) yield* newSnapshotRules(step, facts);
   yield* diskRules(step, facts);
   for (const { message } of step.sent) {
     const wrong = message.event === 'InstallSnapshot' ? wrongArgument(step, message.args, facts) : null;
@@ -20,7 +20,7 @@ export function* snapshotRules(step: Transition, facts: ClusterFacts): BrokenRul
 
 function* compactionRules({ me, event, before, after }: Transition, facts: ClusterFacts): BrokenRules {
   const name = serverNameOf(me);
-  const index = snapshotIndex(after);
+  const index = lastIncludedIndexOf(after);
   if (event.event === 'compact' && index !== event.index)
     yield ['compaction', `${name} is asked for a snapshot up to ${event.index}, but has ${describeSnapshot(index)}.`];
   if (event.event === 'compact' && !isSameLog(before.log, after.log))
@@ -39,13 +39,13 @@ function* installRules(
 ): BrokenRules {
   const name = serverNameOf(me);
   const { term, lastIncludedIndex: index, lastIncludedTerm } = args;
-  const isTaken = snapshotIndex(after) !== snapshotIndex(before);
+  const isTaken = lastIncludedIndexOf(after) !== lastIncludedIndexOf(before);
   if (term < before.currentTerm && (isTaken || !isSameLog(before.log, after.log)))
     yield ['install-snapshot-1', `${name} is in term ${before.currentTerm}, but installs a snapshot of term ${term}.`];
-  if (snapshotIndex(after) < snapshotIndex(before))
+  if (lastIncludedIndexOf(after) < lastIncludedIndexOf(before))
     yield [
       'install-snapshot-5',
-      `${name} goes back from ${describeSnapshot(snapshotIndex(before))} to ${describeSnapshot(snapshotIndex(after))}.`,
+      `${name} goes back from ${describeSnapshot(lastIncludedIndexOf(before))} to ${describeSnapshot(lastIncludedIndexOf(after))}.`,
     ];
   const { lastApplied } = facts.server(me);
   const undoesEntry =
@@ -55,10 +55,10 @@ function* installRules(
       'install-snapshot-8',
       `${name} has applied index ${lastApplied}, but installs a snapshot that ends at ${index}. That is a rollback.`,
     ];
-  if (isTaken && snapshotIndex(after) !== index)
+  if (isTaken && lastIncludedIndexOf(after) !== index)
     yield [
       'install-snapshot-5',
-      `${name} gets a snapshot up to ${index}, but has ${describeSnapshot(snapshotIndex(after))}.`,
+      `${name} gets a snapshot up to ${index}, but has ${describeSnapshot(lastIncludedIndexOf(after))}.`,
     ];
   if (reply?.isYes && termAt(after.log, index) !== lastIncludedTerm)
     yield ['install-snapshot-5', `${name} replies, but has neither the snapshot up to ${index} nor its entries.`];
@@ -91,14 +91,14 @@ function* newSnapshotRules({ me, event, after, save }: Transition, facts: Cluste
 
 function* diskRules({ me, before, after }: Transition, facts: ClusterFacts): BrokenRules {
   const name = serverNameOf(me);
-  const index = snapshotIndex(after);
+  const index = lastIncludedIndexOf(after);
   const savedIndex = facts.server(me).saved?.snapshot?.lastIncludedIndex ?? 0;
   if (savedIndex !== index)
     yield [
       'snapshot-saving',
       `${name} has ${describeSnapshot(index)}, but the disk has ${describeSnapshot(savedIndex)}.`,
     ];
-  else if (index !== snapshotIndex(before) && !isSameLog(facts.savedLog(me), after.log))
+  else if (index !== lastIncludedIndexOf(before) && !isSameLog(facts.savedLog(me), after.log))
     yield ['snapshot-saving', `${name} saves the snapshot up to ${index}, but not the log that follows it.`];
 }
 

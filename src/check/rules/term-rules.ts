@@ -2,7 +2,7 @@
 import { serverNameOf } from '../protocol/protocol.ts';
 import { voteOf } from '../protocol/parse-response.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
-import { commonLength, isSameLog, snapshotIndex } from './logs.ts';
+import { commonLength, isSameLog, lastIncludedIndexOf } from './logs.ts';
 
 /** The rule for the reply to each request. */
 export const resultRules = {
@@ -23,7 +23,7 @@ export function* startRules(step: Transition, facts: ClusterFacts): BrokenRules 
   if (after.currentTerm !== currentTerm) yield ['persistent-state', differs('currentTerm')];
   if (after.votedFor !== voteOf(votedFor)) yield ['persistent-state', differs('votedFor')];
   const hasSavedSnapshot =
-    snapshotIndex(after) === (snapshot?.lastIncludedIndex ?? 0) &&
+    lastIncludedIndexOf(after) === (snapshot?.lastIncludedIndex ?? 0) &&
     (after.snapshot === undefined || after.snapshot.lastIncludedTerm === snapshot?.lastIncludedTerm);
   if (facts.hasSnapshots && !hasSavedSnapshot) yield ['snapshot-saving', differs('snapshot')];
   else if (!isSameLog(after.log, facts.savedLog(step.me))) yield ['persistent-state', differs('log')];

@@ -13,7 +13,7 @@ import { parseResponse } from '../protocol/parse-response.ts';
 import { ClusterFacts, type Transition } from '../rules/cluster-facts.ts';
 import { brokenRules } from '../rules/broken-rules.ts';
 import { Guarantees } from '../rules/guarantees.ts';
-import { nthCommand, snapshotIndex } from '../rules/logs.ts';
+import { nthCommand, lastIncludedIndexOf } from '../rules/logs.ts';
 import { adviceFor } from '../rules/omissions.ts';
 import type { ReadWitnesses } from '../rules/read-witnesses.ts';
 import { rejectChunkedSnapshots } from '../rules/snapshot-chunks.ts';
@@ -141,7 +141,7 @@ export class Trial {
       case 'command':
         return facts.leads(move.me) && !this.hasClients;
       case 'compact':
-        return facts.hasSnapshots && this.#endOfSnapshot(move) > snapshotIndex(facts.server(move.me).state);
+        return facts.hasSnapshots && this.#endOfSnapshot(move) > lastIncludedIndexOf(facts.server(move.me).state);
       case 'request':
         return this.hasClients && facts.calls.admits(move.request);
     }

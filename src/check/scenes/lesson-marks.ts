@@ -2,7 +2,7 @@
 import type { LessonSteps } from '../../api/checked-run/play.ts';
 import type { ProgramEvent } from '../protocol/protocol.ts';
 import type { Transition } from '../rules/cluster-facts.ts';
-import { snapshotIndex } from '../rules/logs.ts';
+import { lastIncludedIndexOf } from '../rules/logs.ts';
 import type { Trial } from '../runs/trial.ts';
 
 /** Programs differ in their number of steps, so a moment inside an exchange is identified by what happens in it. */
@@ -66,7 +66,7 @@ export function commitsWholeLog(server: number): StepCondition {
 }
 
 export function installsSnapshot(server: number): StepCondition {
-  return ({ me, before, after }) => me === server && snapshotIndex(after) > snapshotIndex(before);
+  return ({ me, before, after }) => me === server && lastIncludedIndexOf(after) > lastIncludedIndexOf(before);
 }
 
 /** Matches the step in which a leader learns that a follower has replicated its log up to this index. */

@@ -1,10 +1,11 @@
 /** `raftpad invites`. */
 import type { InviteLine, MemberStatus } from '../../api/contract.ts';
+import { localTime } from '../../system/clock.ts';
 import { findMember, memberOptions, requireGroup } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand } from '../shared/subcommand.ts';
-import { pluralize, localTime, oneLine } from '../shared/terminal.ts';
+import { pluralize, oneLine } from '../shared/terminal.ts';
 
 export const invites = subcommand({
   operands: '',

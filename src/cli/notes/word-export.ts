@@ -5,7 +5,7 @@ import { numbered, safeFileName } from '../../api/files/file-names.ts';
 import type { UnsettledNote } from '../../api/import-export/open-questions.ts';
 import { paperFor } from '../../api/shared/region.ts';
 import { markOrigin } from '../../storage/files/origin-mark.ts';
-import { readNotes, readPictures, unclearPlaces } from '../../word/read-source.ts';
+import { readNotesToExport, readPictures, unclearPlaces } from '../../word/read-source.ts';
 import { TooLargeForWordError, type WordFile, type WordLoss, type WordLossKind } from '../../word/types.ts';
 import { buildWordFile } from '../../word/word-file.ts';
 import type { RunningMember } from '../members/running-member.ts';
@@ -74,7 +74,7 @@ async function convert(
   WordFile & { readonly title: string; readonly notes: number; readonly unsettled: readonly UnsettledNote[] }
 > {
   const wanted = chosen ?? (await member.call('notes.list', {})).notes.map(({ note }) => note);
-  const { notes, links, unsettled } = await readNotes(member, wanted, untitled);
+  const { notes, links, unsettled } = await readNotesToExport(member, wanted, untitled);
   const unclear = unclearPlaces(notes);
   const places = unclear.map(({ title, line }) => `  ${oneLine(title)}, line ${line}`);
   if (unclear.length > 0) await terminal.confirm([unclearWarning, ...places].join('\n'), isConfirmed, { unclear });

@@ -111,8 +111,3 @@ export const oneLine = (text: string): string => text.replace(/[\t\n]+/g, ' ');
 /** Returns, for example, `1 note` or `2 notes`. */
 export const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** Returns, for example, `2027-03-14 09:05`. */
-export function localTime(atMs: number): string {
-  const shifted = new Date(atMs - new Date(atMs).getTimezoneOffset() * 60_000);
-  return shifted.toISOString().slice(0, 16).replace('T', ' ');
-}

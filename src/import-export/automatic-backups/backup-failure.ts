@@ -6,7 +6,7 @@ import { messageOf } from '../../rpc/errors.ts';
 /** libuv has no code of its own for an unreachable network share on Windows. */
 const missingCodes: readonly (string | null)[] = ['ENOENT', 'UNKNOWN'];
 
-export function reasonOf(error: unknown): Exclude<BackupFailure['reason'], 'stalled'> {
+export function failureReasonOf(error: unknown): Exclude<BackupFailure['reason'], 'stalled'> {
   const cause = rootCause(error);
   return isDiskFull(cause) ? 'full' : missingCodes.includes(errorCode(cause)) ? 'missing' : 'unwritable';
 }

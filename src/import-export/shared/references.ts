@@ -42,7 +42,7 @@ export const imageExtension = /\.(?:png|jpe?g|gif|webp|svg|bmp|tiff?|heic|avif)$
  * Returns the references in document order, skipping code, complete URLs and links within the file. They can only nest
  * inside the outer one's `content`.
  */
-export function referencesIn(text: string, note = ParsedNote.of(text)): FileReference[] {
+export function fileReferencesIn(text: string, note = ParsedNote.of(text)): FileReference[] {
   const found = [...propertyReferences(text), ...blockReferences(text, note)];
   const usedDefinitions = new Set<number | undefined>();
   note.tree.iterate({

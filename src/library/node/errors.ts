@@ -79,7 +79,7 @@ export function removedError(): RaftError {
   return new RaftError('removed', 'maybe', 'This node was removed from its cluster. To join again, empty its storage.');
 }
 
-export function damagedError(path: string, reason: string, cause?: unknown): RaftError {
+export function damagedStorageError(path: string, reason: string, cause?: unknown): RaftError {
   return new RaftError('storage-failed', 'maybe', `${path} is damaged: ${reason}. ${replaceNode}`, { cause });
 }
 
@@ -92,9 +92,9 @@ export function stopErrorOf(cause: unknown): RaftError {
     return new RaftError('storage-in-use', 'no', `${path} is in use by process ${holder.pid} on ${holder.host}.`);
   }
   // The storage's own messages advise the app's users, so they are not passed on.
-  if (cause instanceof LogDamagedError) return damagedError(cause.file, cause.reason);
+  if (cause instanceof LogDamagedError) return damagedStorageError(cause.file, cause.reason);
   if (cause instanceof SnapshotMissingError)
-    return damagedError('The snapshot', 'the log does not continue from any other');
+    return damagedStorageError('The snapshot', 'the log does not continue from any other');
   if (cause instanceof NewerFormatError) return newerFormatError(cause.path);
   if (cause instanceof StorageFailedError && errorCode(cause.cause) !== null) return stopErrorOf(cause.cause);
   const code = errorCode(cause)?.startsWith('ERR_') === false ? 'storage-failed' : 'internal';

@@ -1,7 +1,7 @@
 import type { Phase } from '../../api/contract.ts';
 import { BadAddressError, IncompatibleVersionError, UnreachableError } from '../../network/errors.ts';
 import type { Network } from '../../network/network.ts';
-import { isBlank, type JoinAnswer, type LostLaptop, type NearbyPeer } from '../../network/types.ts';
+import { isBlankHello, type JoinAnswer, type LostLaptop, type NearbyPeer } from '../../network/types.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
 import { limits } from '../../raft/limits.ts';
 import { supportedFeatureLevel } from '../../notes/supported-level.ts';
@@ -175,7 +175,7 @@ export async function findCluster(
   const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target, lost);
   if (tagOf(via.peer) === lost?.tag)
     throw new ApiError('lost-laptop', 'That address belongs to the lost laptop. Ask a colleague for theirs.');
-  if (isBlank(via)) {
+  if (isBlankHello(via)) {
     throw new ApiError(
       'invite-only',
       'That member does not accept join requests. Ask someone in its group for an invite.',

@@ -11,7 +11,7 @@ import { logVector } from './stamp-translation.ts';
  * Whether an earlier rejoin from the abandoned side had that side's last change to a note, and did not bring it. That
  * side may have erased the note without this laptop's knowledge, so no later rejoin may bring the change either.
  */
-export function wasLeftBehind(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): boolean {
+export function wasSkippedByEarlierRejoin(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): boolean {
   const { delivered, commonIndex } = abandoned;
   const index = delivered.notes === null ? 0 : lastUserEditIndex(delivered.notes, note);
   // Only an entry that the earlier laptop knew to be committed has a stamp that this one can predict.

@@ -1,6 +1,6 @@
 import { taggedLines } from '../../markdown/tags/tagged-lines.ts';
 import { walkRevisions } from '../../notes/revisions/versions.ts';
-import { linesOf } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
@@ -36,7 +36,7 @@ function tagsInSeenLines(note: NoteId, abandoned: AbandonedEpoch, surviving: Not
   if (own === null || theirs === null) return [];
   const { vector } = translateVersion(note, own, abandoned, surviving);
   const tagged = taggedLines(theirs.text.toJSON());
-  return linesOf(theirs).flatMap(({ stamp }, i) => (hasSeen(vector, stamp) ? (tagged[i]?.tags ?? []) : []));
+  return stampedLinesOf(theirs).flatMap(({ stamp }, i) => (hasSeen(vector, stamp) ? (tagged[i]?.tags ?? []) : []));
 }
 
 function tagsInHistory(note: NoteId, notes: NotesState): string[] {

@@ -5,7 +5,7 @@
 import type { EditorState } from '@codemirror/state';
 import { commonEnds } from '../../notes/text/common-ends.ts';
 import type { TextRange } from '../../notes/text/text-range.ts';
-import { weightOf, wordsOf, wouldJoinWords } from '../../text/tokens.ts';
+import { wordWeightOf, wordsOf, wouldJoinWords } from '../../text/tokens.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
 import { passageIn } from '../typing/passages.ts';
 
@@ -197,4 +197,4 @@ function countWords(text: string): Map<string, number> {
 /** Omits ticked checkboxes, which count as words elsewhere. */
 const proseWords = (text: string): string[] => wordsOf(text).filter((word) => word.toLowerCase() !== '[x]');
 
-const totalWeight = (words: readonly string[]): number => words.reduce((sum, word) => sum + weightOf(word), 0);
+const totalWeight = (words: readonly string[]): number => words.reduce((sum, word) => sum + wordWeightOf(word), 0);

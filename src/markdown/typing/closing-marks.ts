@@ -11,7 +11,7 @@ import { splicesOf } from '../../text/allowed-part.ts';
 import type { NodeNames } from '../node-kinds.ts';
 import { editOf, isEvent, textEvents } from './key-edit.ts';
 import { contains, nodeAround } from './nodes.ts';
-import { textOf } from './pairs.ts';
+import { innerRangeOf } from './pairs.ts';
 import { setStyles, typingState } from './typing-state.ts';
 
 /** Inline or, in the case of a remark, on several lines. */
@@ -37,7 +37,7 @@ export const typeOverClosingMark: Extension = EditorState.transactionFilter.of((
   const { startState: state } = transaction;
   const pair = verbatimPairAround(state, edit);
   if (pair === null) return transaction;
-  const text = textOf(pair);
+  const text = innerRangeOf(pair);
   const from = edit.from + edit.text.length - pair.close.length;
   const isTyped = from >= text.from && state.sliceDoc(from, edit.from) + edit.text === pair.close;
   if (!isTyped || !/^ ?(?:\n[\s>]*)?$/.test(state.sliceDoc(edit.to, text.to))) return transaction;
@@ -56,7 +56,7 @@ export const keepClosingMark: Extension = EditorState.transactionFilter.of((tran
   const before = verbatimPairAround(startState, startState.selection.main);
   if (before === null || isBeingWritten(startState, before)) return transaction;
   // A line break splits an inline pair in two, whose new marks must stay as they are.
-  const isInside = (splice: Splice): boolean => contains(textOf(before), splice) && !splice.insert.includes('\n');
+  const isInside = (splice: Splice): boolean => contains(innerRangeOf(before), splice) && !splice.insert.includes('\n');
   if (!splicesOf(changes).every(isInside)) return transaction;
   const pair = { ...before, to: changes.mapPos(before.to, 1) };
   const repairs = repairsOf(transaction, pair, paddingAtCursor(startState, before));
@@ -74,7 +74,7 @@ function isBeingWritten(state: EditorState, { from, open }: VerbatimPair): boole
 
 /** `oldPadding` is removed as soon as it is no longer needed. */
 function repairsOf({ newDoc }: Transaction, pair: VerbatimPair, oldPadding: string): TransactionSpec[] {
-  const { from, to } = textOf(pair);
+  const { from, to } = innerRangeOf(pair);
   const padded = newDoc.sliceString(from, to);
   const content = padded.endsWith(oldPadding) ? padded.slice(0, padded.length - oldPadding.length) : padded;
   // Keep the padding of an otherwise empty pair, which `Rewrite` has not seen as empty.
@@ -102,7 +102,7 @@ function paddingAfter(content: string, { close }: VerbatimPair): string {
 }
 
 function paddingAtCursor(state: EditorState, pair: VerbatimPair): string {
-  const [{ from, to }, { head }] = [textOf(pair), state.selection.main];
+  const [{ from, to }, { head }] = [innerRangeOf(pair), state.selection.main];
   const padding = paddingAfter(state.sliceDoc(from, head), pair);
   return state.sliceDoc(head, to) === padding ? padding : '';
 }
@@ -117,7 +117,7 @@ function paddingAtCursor(state: EditorState, pair: VerbatimPair): string {
 function escapesIn(content: string, pair: VerbatimPair): ChangeSpec[] {
   const pattern = closingCharacters[pair.close];
   const found = pattern === undefined ? [] : [...content.matchAll(pattern)];
-  return found.map(({ index }) => ({ from: textOf(pair).from + index, insert: '\\' }));
+  return found.map(({ index }) => ({ from: innerRangeOf(pair).from + index, insert: '\\' }));
 }
 
 const unescapedDollar = /(?<=(?<!\\)(?:\\\\)*)\$/g;
@@ -142,7 +142,7 @@ function longerCodeMarks(content: string, pair: VerbatimPair): ChangeSpec[] {
   const added = mark.slice(pair.open.length);
   return [
     ...(added === '' ? [] : [pair.from, pair.to].map((from) => ({ from, insert: added }))),
-    ...(content.startsWith('`') ? [{ from: textOf(pair).from, insert: ' ' }] : []),
+    ...(content.startsWith('`') ? [{ from: innerRangeOf(pair).from, insert: ' ' }] : []),
   ];
 }
 
@@ -154,7 +154,7 @@ function verbatimPairAround(state: EditorState, range: TextRange): VerbatimPair 
   const open = /^(?:%%|<!--|`+|\$\$?|!?\[\[)/.exec(start)?.[0] ?? '';
   const close = open === '<!--' ? '-->' : open.endsWith('[') ? ']]' : open;
   const pair = { from: node.from, to: node.to, open, close };
-  return open !== '' && contains(textOf(pair), range) ? pair : null;
+  return open !== '' && contains(innerRangeOf(pair), range) ? pair : null;
 }
 
 const longestMark = 20;

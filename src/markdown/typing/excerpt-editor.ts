@@ -2,7 +2,7 @@ import { ChangeSet, Text, type EditorState } from '@codemirror/state';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import { ComposedChanges } from '../../text/indexed-changes.ts';
 import { excerptOf, keepsContextAt, type Excerpt, type ExcerptStep } from './excerpts.ts';
-import { isBlank } from './line-marks.ts';
+import { isBlankOrEmptyQuote } from './line-marks.ts';
 import { contains } from './nodes.ts';
 import { checkedLines } from './preserve-node-kinds.ts';
 
@@ -114,7 +114,7 @@ function limitOf(doc: Text, position: number, lines: number): number {
   let line = doc.lineAt(position);
   for (let left = Math.abs(lines); left > 0 && !contains(line, { from: farthest, to: farthest });) {
     line = doc.line(line.number + step);
-    if (!isBlank(line)) left -= 1;
+    if (!isBlankOrEmptyQuote(line)) left -= 1;
   }
   return lines < 0 ? Math.max(line.from, farthest) : Math.min(line.to, farthest);
 }

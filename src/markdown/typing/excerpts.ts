@@ -6,9 +6,9 @@ import type { EditorState, Line, Text, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import { headingNodes, isOneOf, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
-import { asIndentation, isBlank, lineMarksAt, linesBetween } from './line-marks.ts';
+import { asIndentation, isBlankOrEmptyQuote, lineMarksAt, linesBetween } from './line-marks.ts';
 import { closest, contains } from './nodes.ts';
-import { isRemark, pairsAround, textOf, type Pair } from './pairs.ts';
+import { isRemark, pairsAround, innerRangeOf, type Pair } from './pairs.ts';
 import { parsedNoteOf, syntaxTree } from './syntax.ts';
 
 /** A range of a note. `head` opens the blocks and pairs that are cut at its start, and `tail` closes those at its end. */
@@ -71,7 +71,7 @@ export function keepsLaterLines(step: ExcerptStep): boolean {
   let end = changes.length;
   changes.iterChangedRanges((_from, to) => (end = to));
   return linesBetween(startState, end, changes.length).every(
-    (line) => isBlank(line) || line.to - 1 <= end || keepsContextAt(step, line.to - 1),
+    (line) => isBlankOrEmptyQuote(line) || line.to - 1 <= end || keepsContextAt(step, line.to - 1),
   );
 }
 
@@ -93,7 +93,7 @@ function cutNear(state: EditorState, position: number, side: keyof TextRange): n
 }
 
 function canReopen(pair: Pair, position: number): boolean {
-  const { from, to } = textOf(pair);
+  const { from, to } = innerRangeOf(pair);
   return (pair.kind === 'style' || pair.kind === 'wrapper' || isRemark(pair)) && from < position && position < to;
 }
 

@@ -5,7 +5,7 @@ import { frameAt } from './frames.ts';
 import { neighbourReach } from './keep-marks.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
-import { pairsAt, textOf } from './pairs.ts';
+import { pairsAt, innerRangeOf } from './pairs.ts';
 
 /** Text that can have an effect on other lines, or on the character after it. */
 const farReaching = /[\n\\<]|%%|\$\$|```|~~~|-->/;
@@ -81,7 +81,7 @@ function keepsPairs(state: EditorState, splice: Splice, { removed, insert }: Lin
   if (markup.test(removed) || markup.test(insert))
     return pairsAt(state, { from: from - neighbourReach, to: to + neighbourReach }).length === 0;
   return pairsAt(state, splice).every((pair) => {
-    const text = textOf(pair);
+    const text = innerRangeOf(pair);
     if (pair.kind === 'symbol' || pair.label !== undefined || pair.open === '<') return false;
     if (!contains(text, splice)) return from >= pair.to || to <= pair.from;
     return /\S/.test(insert) || /\S/.test(state.sliceDoc(text.from, from)) || /\S/.test(state.sliceDoc(to, text.to));

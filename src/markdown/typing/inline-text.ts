@@ -3,7 +3,7 @@ import type { TextRange } from '../../notes/text/text-range.ts';
 import { frameAt, editableRangesOf } from './frames.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { contains, isInCode, intersectRanges, subtractRanges } from './nodes.ts';
-import { marksOf, textOf, type Pair } from './pairs.ts';
+import { marksOf, innerRangeOf, type Pair } from './pairs.ts';
 
 /**
  * Splits a selection into the text of each line and cell. A selection can easily include a hidden bullet, checkbox or
@@ -29,7 +29,7 @@ export function inlineTexts(state: EditorState, range: TextRange): TextRange[] {
 export function nestedParts(range: TextRange, pairs: readonly Pair[]): TextRange[] {
   const { from, to } = range;
   for (const pair of pairs) {
-    const text = textOf(pair);
+    const text = innerRangeOf(pair);
     const [hasStart, hasEnd] = [pair.from < from && from < pair.to, pair.from < to && to < pair.to];
     if (hasStart && hasEnd) {
       if (!contains(text, range)) return intersectRanges(range, [text]).flatMap((part) => nestedParts(part, pairs));

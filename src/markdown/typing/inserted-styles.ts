@@ -4,7 +4,7 @@ import type { TextRange } from '../../notes/text/text-range.ts';
 import { ParsedNote } from '../parsed-note.ts';
 import { hasLineBreak, type KeyEdit } from './key-edit.ts';
 import { contains } from './nodes.ts';
-import { pairsIn, styleOf, textOf, type Pair } from './pairs.ts';
+import { pairsIn, styleOf, innerRangeOf, type Pair } from './pairs.ts';
 import type { Rewrite } from './rewrite.ts';
 import { typingState } from './typing-state.ts';
 
@@ -66,8 +66,8 @@ function continuePairs(rewrite: Rewrite, inserted: TextRange, styles: readonly s
   for (;;) {
     const pair = rewrite.pairs.find((each) => each.to === from && missing.includes(styleOf(each) ?? ''));
     if (pair === undefined) return missing;
-    rewrite.move({ from, to: rewrite.cursor }, textOf(pair).to);
-    from = textOf(pair).to;
+    rewrite.move({ from, to: rewrite.cursor }, innerRangeOf(pair).to);
+    from = innerRangeOf(pair).to;
     missing = missing.filter((style) => style !== styleOf(pair));
   }
 }

@@ -6,7 +6,7 @@ import { endsWithHardBreak } from './hard-breaks.ts';
 import {
   asIndentation,
   continuationOf,
-  isBlank,
+  isBlankOrEmptyQuote,
   itemStart,
   lineMarksAt,
   nextMarker,
@@ -99,7 +99,7 @@ function intoFrame(state: EditorState, frame: Frame, at: number, text: string): 
   }
   const line = state.doc.lineAt(at);
   // An empty line needs no indentation to stay in its item, but a line with text does.
-  if (isBlank(line) && indentation.startsWith(line.text))
+  if (isBlankOrEmptyQuote(line) && indentation.startsWith(line.text))
     return { at: line.to, text: indentation.slice(line.length) + text };
   const [own] = editableRangesOf(state, frame, line);
   // A line break here would push the language name into the code.

@@ -33,7 +33,7 @@ import { editOf, hasLineBreak, type KeyEdit } from './key-edit.ts';
 import { keepIndentation, keepParagraph } from './leading-spaces.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { clamp, contains, continuesWord, subtractRanges } from './nodes.ts';
-import { addressOf, adjoiningPairsAt, isSummary, marksOf, pairsAround, textOf, type Pair } from './pairs.ts';
+import { addressOf, adjoiningPairsAt, isSummary, marksOf, pairsAround, innerRangeOf, type Pair } from './pairs.ts';
 import { removalOf } from './removal.ts';
 import { Rewrite } from './rewrite.ts';
 import { brokenLabel, isSourceEdit } from './source-edits.ts';
@@ -154,10 +154,10 @@ function withMarksOfPairs(state: EditorState, { from, to }: TextRange, { text }:
   if (isJustTyped(state, to)) return { from, to };
   for (const pair of pairsAround(state, to).reverse()) {
     if (pair.kind === 'symbol' && from === to) from = pair.to;
-    if (pair.kind === 'symbol' || (from <= pair.from && to >= textOf(pair).to)) to = pair.to;
+    if (pair.kind === 'symbol' || (from <= pair.from && to >= innerRangeOf(pair).to)) to = pair.to;
   }
   for (const pair of pairsAround(state, from).reverse()) {
-    if (pair.kind === 'symbol' || (text === '' && from <= textOf(pair).from && to >= pair.to)) from = pair.from;
+    if (pair.kind === 'symbol' || (text === '' && from <= innerRangeOf(pair).from && to >= pair.to)) from = pair.from;
   }
   return { from, to };
 }
@@ -230,7 +230,7 @@ function pairsWithMarkIn(pairs: readonly Pair[], parts: readonly TextRange[]): P
 function outsideOfMarks(pairs: readonly Pair[], { at, text }: Insertion): number {
   for (const pair of pairs) {
     if (at <= pair.from || at >= pair.to) continue;
-    at = hasLineBreak(text) && (pair.kind === 'unit' || isSummary(pair)) ? pair.to : clamp(at, textOf(pair));
+    at = hasLineBreak(text) && (pair.kind === 'unit' || isSummary(pair)) ? pair.to : clamp(at, innerRangeOf(pair));
   }
   return at;
 }

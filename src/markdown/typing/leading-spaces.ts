@@ -3,7 +3,7 @@ import type { EditorState } from '@codemirror/state';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import { underlinedHeadings } from '../node-kinds.ts';
 import { frameAt } from './frames.ts';
-import { isBlank, itemAround, lineMarksAt, linesBetween } from './line-marks.ts';
+import { isBlankOrEmptyQuote, itemAround, lineMarksAt, linesBetween } from './line-marks.ts';
 import { nodeAround } from './nodes.ts';
 import type { Rewrite } from './rewrite.ts';
 
@@ -44,7 +44,7 @@ export function keepParagraph(state: EditorState, rewrite: Rewrite, range: TextR
     const paragraph = nodeAround(state, from + text.trimEnd().length, -1, ['Paragraph', ...underlinedHeadings]);
     return paragraph !== null && paragraph.from >= line.from;
   });
-  const staysInPlace = linesBetween(state, range.from, range.to).slice(0, -1).every(isBlank);
+  const staysInPlace = linesBetween(state, range.from, range.to).slice(0, -1).every(isBlankOrEmptyQuote);
   const indentation = staysInPlace ? Math.max(0, last.outer.length - outer.length) : 0;
   const from = spaces.from + indentation + maxSpaces;
   if (beginsParagraph && from < spaces.to) rewrite.change({ from, to: spaces.to });

@@ -103,7 +103,7 @@ export const nextMarker = (marker: string): string => marker.replace(/^\d+/, (nu
 /** A blank line within the same quotes. */
 export const blankLineOf = ({ outer }: LineMarks): string => asIndentation(outer).trimEnd();
 
-export const isBlank = ({ text }: Line): boolean => !/[^\s>]/.test(text);
+export const isBlankOrEmptyQuote = ({ text }: Line): boolean => !/[^\s>]/.test(text);
 
 export function linesBetween({ doc }: EditorState, from: number, to: number): Line[] {
   const first = doc.lineAt(from).number;

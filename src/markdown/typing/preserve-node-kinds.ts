@@ -13,7 +13,7 @@ import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@
 import type { TextRange } from '../../notes/text/text-range.ts';
 import { headingNodes, isOneOf, itemsAndQuotes, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
 import { frameAt, underlineOf } from './frames.ts';
-import { blankLineOf, isBlank, lineMarksAt } from './line-marks.ts';
+import { blankLineOf, isBlankOrEmptyQuote, lineMarksAt } from './line-marks.ts';
 import { continuesWord, isParsed, isTextKey, nodeAround } from './nodes.ts';
 
 const blocks: NodeNames = [
@@ -109,7 +109,7 @@ function linesAfter(transaction: Transaction, { from, to, lines }: ChangedRange)
   const last = Math.min(doc.lines, first.number + checkedLines);
   for (let { number } = first; number <= last && (needsFirstLine || mayChangeParents); number += 1) {
     const line = doc.line(number);
-    if (line.to <= to || isBlank(line)) continue;
+    if (line.to <= to || isBlankOrEmptyQuote(line)) continue;
     if (hasItsMarks(transaction, line, to)) found.push(line);
     else if (line.from <= to) continue;
     // Below a blank line, a line without indentation ends all items and quotes.
@@ -197,7 +197,7 @@ const depthOf = ({ text }: Line): number => text.search(/[^\s>]|$/);
 /** The indentation of the text above the line at `start`. */
 function depthAbove({ doc }: EditorState, start: number): number {
   let above = doc.lineAt(start).number - 1;
-  while (above > 0 && isBlank(doc.line(above))) above -= 1;
+  while (above > 0 && isBlankOrEmptyQuote(doc.line(above))) above -= 1;
   return above > 0 ? depthOf(doc.line(above)) : 0;
 }
 
@@ -209,7 +209,7 @@ function outdent({ doc }: EditorState, start: number, depth: number): ChangeSpec
   const changes: ChangeSpec[] = [];
   for (let { number } = first; number <= doc.lines && from < to; number += 1) {
     const line = doc.line(number);
-    if (isBlank(line)) continue;
+    if (isBlankOrEmptyQuote(line)) continue;
     if (depthOf(line) < to || line.text.slice(from, to).trim() !== '') break;
     changes.push({ from: line.from + from, to: line.from + to });
   }

@@ -9,7 +9,7 @@ import { readRemarks } from '../remarks.ts';
 import { editOf } from './key-edit.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { isInCode, isLiteralAt, nodeAround } from './nodes.ts';
-import { isRemark, pairsAt, textOf } from './pairs.ts';
+import { isRemark, pairsAt, innerRangeOf } from './pairs.ts';
 
 /** Set to false for visitors, who cannot add remarks. */
 export const closesRemarks = Facet.define<boolean, boolean>({ combine: (values) => !values.includes(false) });
@@ -57,9 +57,9 @@ function canOpenRemark(state: EditorState, from: number, lineSoFar: string): boo
 function closeEarlierPair(state: EditorState, at: number): TransactionSpec | null {
   const from = nodeAround(state, at, -1, ['Paragraph', 'Task'])?.from ?? state.doc.lineAt(at).from;
   const earlier = pairsAt(state, { from, to: at }).findLast((pair) => isRemark(pair) && pair.to < at);
-  if (earlier?.open !== '%%' || textOf(earlier).from < textOf(earlier).to) return null;
+  if (earlier?.open !== '%%' || innerRangeOf(earlier).from < innerRangeOf(earlier).to) return null;
   const changes = state.changes([
-    { from: textOf(earlier).to, to: earlier.to },
+    { from: innerRangeOf(earlier).to, to: earlier.to },
     { from: at, insert: '%' },
   ]);
   return { changes, selection: { anchor: changes.mapPos(at, 1) } };

@@ -5,7 +5,7 @@
 import type { EditorState } from '@codemirror/state';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import { contentOf, coversFrame, frameAt, deletableRangesOf, type Frame } from './frames.ts';
-import { isBlank, lineMarksAt } from './line-marks.ts';
+import { isBlankOrEmptyQuote, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
 
 /** Returns the parts of `range` to remove, in order. With `isReplaced`, new text will replace the first part. */
@@ -18,7 +18,7 @@ export function removalOf(state: EditorState, range: TextRange, isReplaced: bool
   }
   // Without its blank line, the table would absorb the rest of the last line.
   const line = state.doc.lineAt(from);
-  const isBelowTable = isBlank(line) && line.from > 0 && frameAt(state, line.from - 1)?.name === 'Table';
+  const isBelowTable = isBlankOrEmptyQuote(line) && line.from > 0 && frameAt(state, line.from - 1)?.name === 'Table';
   if (isBelowTable && !isReplaced && to > line.to + 1) return removalOf(state, { from: line.to + 1, to }, false);
   return removalOfLines(state, { from, to }, isReplaced);
 }
@@ -55,7 +55,7 @@ function removalAbove(state: EditorState, { first }: Frame, from: number, isRepl
 function removalBelow(state: EditorState, { name, last }: Frame, to: number): TextRange[] {
   // Without its blank line, the table would absorb the text below.
   const next = state.doc.lineAt(last.to + 1);
-  const from = name === 'Table' && isBlank(next) && to > next.to ? next.to + 1 : next.from;
+  const from = name === 'Table' && isBlankOrEmptyQuote(next) && to > next.to ? next.to + 1 : next.from;
   const parts = removalOf(state, { from, to }, false);
   const [first] = parts;
   const isWholeLines = first?.from === from && first.to === state.doc.lineAt(to).to;

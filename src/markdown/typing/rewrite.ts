@@ -4,7 +4,7 @@ import type { TextRange } from '../../notes/text/text-range.ts';
 import { IndexedChanges } from '../../text/indexed-changes.ts';
 import { addedEscapes, mapEscapes } from './added-escapes.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
-import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
+import { marksOf, pairsAt, styleOf, innerRangeOf, type Pair } from './pairs.ts';
 
 /** Limits repair attempts, because each one reparses the text. An attempt repairs any number of separate styles. */
 const repairAttempts = 6;
@@ -110,7 +110,7 @@ export class Rewrite {
   split(gap: TextRange): void {
     for (;;) {
       const [pair] = this.pairs
-        .filter((each) => contains(textOf(each), gap))
+        .filter((each) => contains(innerRangeOf(each), gap))
         .sort((one, other) => other.from - one.from);
       if (pair === undefined) return;
       const { open, close } = pair;
@@ -155,7 +155,7 @@ export class Rewrite {
       if (pair === undefined) return;
       const { label = '', ...link } = pair;
       const close = `][${label}]`;
-      const { to } = textOf(pair);
+      const { to } = innerRangeOf(pair);
       this.pairs = this.pairs.filter((each) => each !== pair);
       // The new marks go before the last bracket, so that they stay within the pairs around them.
       this.change({ from: pair.to - 1, insert: close.slice(pair.close.length - 1, -1) });
@@ -193,7 +193,7 @@ export class Rewrite {
 
   #losesLabel(pair: Pair): boolean {
     if (pair.label === undefined) return false;
-    const { from, to } = textOf(pair);
+    const { from, to } = innerRangeOf(pair);
     return (
       this.doc.sliceString(from, to) !== pair.label || /^\][[(:]/.test(this.doc.sliceString(pair.to - 1, pair.to + 1))
     );
@@ -250,7 +250,7 @@ export class Rewrite {
    *     'a ‸**(b)**' Backspace → '**a‸(b)**'
    */
   #moveMark(pair: Pair, way: 'grow' | 'shrink'): boolean {
-    const text = textOf(pair);
+    const text = innerRangeOf(pair);
     const inner = this.doc.sliceString(text.from, text.to);
     // The lengths of the words just outside the pair, and of the punctuation just inside it.
     const wordBefore = lengthOf(/[\p{L}\p{N}\p{M}]*$/u, this.doc.sliceString(Math.max(0, pair.from - 100), pair.from));
@@ -285,7 +285,7 @@ export class Rewrite {
    */
   #removeEmpty(): boolean {
     const empty = this.pairs.filter((pair) => {
-      const { from, to } = textOf(pair);
+      const { from, to } = innerRangeOf(pair);
       // Keep an attachment's marks even if its text is empty, since a picture needs no caption.
       const isEmpty = from === to || (pair.kind === 'unit' && this.doc.sliceString(from, to).trim() === '');
       return isEmpty && pair.kind !== 'symbol' && !pair.close.includes('](attachments/');
@@ -304,7 +304,7 @@ export class Rewrite {
     for (const pair of this.pairs) {
       const style = styleOf(pair);
       if (style === null) continue;
-      const { from, to } = textOf(pair);
+      const { from, to } = innerRangeOf(pair);
       const text = this.doc.sliceString(from, to);
       const [leading, trailing] = [text.length - text.trimStart().length, text.length - text.trimEnd().length];
       if (trailing > 0) {
@@ -332,7 +332,7 @@ export class Rewrite {
       const second = byStart.get(first.to);
       if (second?.open !== first.open || !['style', 'code'].includes(first.kind)) continue;
       this.pairs = [...this.pairs.filter((pair) => pair !== first && pair !== second), { ...first, to: second.to }];
-      this.change({ from: textOf(first).to, to: textOf(second).from });
+      this.change({ from: innerRangeOf(first).to, to: innerRangeOf(second).from });
       return true;
     }
     return false;

@@ -1,7 +1,7 @@
 /** The gate's line-order invariants. A line that a user moved has a new ID, so enforcing them never undoes a move. */
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { pairEqualKeys, applyPairings, type Pairing } from '../../notes/stamps/pair-lines.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import { quotesIn } from '../passages/quotes.ts';
 import { frontMatterLineCount } from '../structure/property-pairs.ts';
 import { hasBodyText } from '../words/line-syntax.ts';
@@ -61,7 +61,7 @@ export class LineOrder {
     const written = Map.groupBy(this.#plain.lines.flat(), ({ text }) => text);
     // Property order doesn't matter, and the versions in a conflict must stay together.
     const inConflicts = new Set(quotesIn(lines, ({ text }) => text).flatMap(({ first, all }) => [...first, ...all]));
-    const movable = lines.slice(frontMatterLineCount(textOf(lines))).filter((line) => !inConflicts.has(line));
+    const movable = lines.slice(frontMatterLineCount(textOfLines(lines))).filter((line) => !inConflicts.has(line));
     const proposed = Map.groupBy(movable, ({ text }) => text);
     return [...this.#agreed].flatMap((id) => {
       const text = this.#plain.keptLine(id)?.text ?? '';

@@ -3,7 +3,7 @@ import { taggedLines } from '../../markdown/tags/tagged-lines.ts';
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../notes/stamps/merge.ts';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { siblingQuotes } from '../passages/quotes.ts';
 import { maxLinesInPassage } from '../passages/word-flows.ts';
 import { idOf } from '../places/align.ts';
@@ -26,7 +26,7 @@ export class PlainMerge {
     this.notes = notes;
     this.stamp = stamp;
     this.histories = new LineHistories(notes);
-    this.lines = mapSides((side) => linesOf(notes[side]));
+    this.lines = mapSides((side) => stampedLinesOf(notes[side]));
     for (const lines of this.lines) this.#findQuoted(lines);
     for (const each of alignLines(notes[0], notes[1], stamp)) this.aligned.set(idOf(each), each);
   }

@@ -12,7 +12,7 @@ import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { quoteVersion } from '../../text/second-version.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import { quotesIn, siblingQuotes, unquote } from '../passages/quotes.ts';
 import { firstAddedId, lastChanged, type ConflictSigner } from '../passages/settle-passage.ts';
 import { frontMatterLineCount } from '../structure/property-pairs.ts';
@@ -165,7 +165,7 @@ function positionsIn(
       if (!isOneLine) inLongerBlocks.add(id);
     }
   };
-  keepTogether(lines.slice(0, frontMatterLineCount(textOf(lines))), false);
+  keepTogether(lines.slice(0, frontMatterLineCount(textOfLines(lines))), false);
   const quoted = new Set<string>();
   for (const quotes of siblingQuotes(lines)) {
     keepTogether(

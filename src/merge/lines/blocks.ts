@@ -1,5 +1,5 @@
 /** Splits one side's new lines into *blocks*: sections, paragraphs, tables, code blocks, and items with their children. */
-import { cellsOf, isBlank, isHeading, isListItem, isRow, parentsOf, splitMarker } from '../words/line-syntax.ts';
+import { cellTextsOf, isBlank, isHeading, isListItem, isRow, parentsOf, splitMarker } from '../words/line-syntax.ts';
 import { WordBag } from '../words/word-bag.ts';
 
 /** The number of words that makes a line distinctive. A shorter one, such as `Agreed.`, can legitimately appear twice. */
@@ -52,7 +52,7 @@ export function areFilledDifferently(first: readonly string[], second: readonly 
 }
 
 function fieldOf(line: string): string | undefined {
-  if (isRow(line)) return cellsOf(line).find((cell) => /\p{L}/u.test(cell));
+  if (isRow(line)) return cellTextsOf(line).find((cell) => /\p{L}/u.test(cell));
   const { marker, body } = splitMarker(line);
   return /^(.{1,40}?)(?:：|:(?!\/|\d))/.exec(body)?.[1] ?? (marker[2] === '' ? undefined : body);
 }

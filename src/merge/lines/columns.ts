@@ -8,7 +8,7 @@
  */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
-import { cellsOf, isDelimiterRow, rowOf, rowText } from '../words/line-syntax.ts';
+import { cellTextsOf, isDelimiterRow, rowOf, rowText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
 /** The index of a column in the base, or the name of a new one. */
@@ -46,8 +46,8 @@ export function alignColumns({ orders, stamp }: AlignedLines): void {
 /** Returns null if neither side changed the columns, or if the table is too wide. */
 function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | null {
   if (head.base === null || !head.isChanged.includes(true)) return null;
-  if ([head.base, textOn(head, 0), textOn(head, 1)].some((text) => cellsOf(text).length > maxColumns)) return null;
-  const base = cellsOf(head.base).map((_, i) => i);
+  if ([head.base, textOn(head, 0), textOn(head, 1)].some((text) => cellTextsOf(text).length > maxColumns)) return null;
+  const base = cellTextsOf(head.base).map((_, i) => i);
   const ofSides = mapSides((side) => columnsOf(head, rows, side));
   if (ofSides.every((columns) => isSame(columns, base))) return null;
   return { base, ofSides, merged: mergeColumns(base, ofSides[0], ofSides[1]) };
@@ -59,8 +59,8 @@ function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | nu
  */
 function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, stamp: Stamp): void {
   const oldBase = row.base;
-  const baseCells = cellsOf(oldBase ?? '');
-  const removed = mapSides((side) => removedCells(baseCells, cellsOf(textOn(row, side))));
+  const baseCells = cellTextsOf(oldBase ?? '');
+  const removed = mapSides((side) => removedCells(baseCells, cellTextsOf(textOn(row, side))));
   if (oldBase !== null) row.base = reshape(oldBase, layout.base, layout, baseCells)?.text ?? oldBase;
   for (const side of changers) {
     const line = row.lines[side];
@@ -80,7 +80,7 @@ function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, sta
 /** An empty cell in a new column isn't enough of a change to keep a deleted row. */
 function hasOnlyNewColumns(row: LinePlace, side: Side, { base, ofSides }: Layout): boolean {
   if (isSame(ofSides[side], base) || row.baseUncertainty.isOutdated) return false;
-  return isSame(cellsOf(textOn(row, side)), cellsOf(row.base ?? ''));
+  return isSame(cellTextsOf(textOn(row, side)), cellTextsOf(row.base ?? ''));
 }
 
 /** Returns the rows of each table on one side, keyed by header row. */
@@ -97,11 +97,11 @@ function tablesOf(order: readonly LinePlace[], side: Side): Map<LinePlace, LineP
 
 /** Identifies each column by its name, then by its cells, and finally by its position if the column count is unchanged. */
 function columnsOf(head: LinePlace, rows: readonly LinePlace[], side: Side): Column[] {
-  const [old, names] = [cellsOf(head.base ?? ''), cellsOf(head.lines[side]?.text ?? '')];
+  const [old, names] = [cellTextsOf(head.base ?? ''), cellTextsOf(head.lines[side]?.text ?? '')];
   const samples = rows
     .filter((row) => row !== head && row.base !== null && row.lines[side] !== null && !isDelimiterRow(row.base))
     .slice(0, sampledRows)
-    .map(({ base, lines }) => [cellsOf(base ?? ''), cellsOf(lines[side]?.text ?? '')] as const);
+    .map(({ base, lines }) => [cellTextsOf(base ?? ''), cellTextsOf(lines[side]?.text ?? '')] as const);
   const hasSameCells = (i: number, j: number): boolean =>
     2 * samples.filter(([before, after]) => before[i] !== '' && before[i] === after[j]).length > samples.length;
   const hasSameName = (i: number, j: number): boolean => old[i] === names[j];

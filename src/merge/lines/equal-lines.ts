@@ -6,7 +6,7 @@
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { sameEdit } from '../../notes/stamps/lines.ts';
 import { isPasted } from '../places/origins.ts';
-import { haveSameParent, isInCode, newLine, resultText } from '../places/places.ts';
+import { haveSameParent, isPlaceInCode, newLine, resultText } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
@@ -64,7 +64,7 @@ export function keepBothPredicate(
     deletedByBoth.some((old) => hasBodyText(old.text) && !isReplaced(old.text, text));
   return (a, b) => {
     const text = resultText(a);
-    if (!hasNumber(text) || isHeading(text) || isInCode(a, parents)) return false;
+    if (!hasNumber(text) || isHeading(text) || isPlaceInCode(a, parents)) return false;
     const lines = [...a.lines, ...b.lines].filter((line) => line !== null);
     const isOneEdit = lines.every(({ edit }) => sameEdit(edit, lines[0]?.edit ?? null));
     const isRestoredText = lines.every(isPasted) && wasDeleted(text);

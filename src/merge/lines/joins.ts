@@ -11,7 +11,7 @@ import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import { quoteVersion } from '../../text/second-version.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import { firstAddedId, type ConflictSigner } from '../passages/settle-passage.ts';
 import { isTouchedBy, resultText, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
@@ -168,9 +168,9 @@ function keeperFirst(body: string, [first, second]: PerSide<LinePlace>): PerSide
  */
 function keepAsLines(dropped: readonly LinePlace[], holder: Passage, side: Side, { stamp, budget }: Context): void {
   const { host, base, lines } = holder;
-  const lost = WordBag.of(textOf(lines[side])).without(WordBag.of(textOf(host.result)));
+  const lost = WordBag.of(textOfLines(lines[side])).without(WordBag.of(textOfLines(host.result)));
   if (lost.size === 0) return;
-  const takenOut = WordBag.of(base ?? '').without(WordBag.of(textOf(lines[otherSide(side)])));
+  const takenOut = WordBag.of(base ?? '').without(WordBag.of(textOfLines(lines[otherSide(side)])));
   for (const place of dropped) {
     const line = place.lines[otherSide(side)];
     if (line === null || !budget.spend(line.text.length)) return;

@@ -7,7 +7,7 @@ import { commonEnds } from '../../notes/text/common-ends.ts';
 import { readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../text/tokens.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
-import { smallestChanges, splicesOf } from '../words/word-changes.ts';
+import { smallestChanges, splicesOfWordChanges } from '../words/word-changes.ts';
 
 /** A comment without a passage is taken to be about the word before it, up to this length. */
 const maxImpliedLength = 8;
@@ -48,7 +48,7 @@ export function mapBothWays(
   if (first[0] === undefined || second[0] === undefined) return [[], []];
   const [before, after] = [first[0].text, second[0].text];
   const tokens = tokensOf(before);
-  const changes = ChangeSet.of(splicesOf(tokens, smallestChanges(tokens, tokensOf(after), budget)), before.length);
+  const changes = ChangeSet.of(splicesOfWordChanges(tokens, smallestChanges(tokens, tokensOf(after), budget)), before.length);
   const inverse = changes.invertedDesc;
   return [first.map((each) => mapInto(after, each, changes)), second.map((each) => mapInto(before, each, inverse))];
 }

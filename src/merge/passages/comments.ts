@@ -11,7 +11,7 @@ import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
-import { splicesOf, wordChanges } from '../words/word-changes.ts';
+import { splicesOfWordChanges, wordChanges } from '../words/word-changes.ts';
 import { nameUnsignedComments } from './unsigned-comments.ts';
 
 interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
@@ -78,7 +78,7 @@ function placedMarks(text: CommentFreeText, unsignedNames: ReadonlyMap<CriticMar
  */
 function positionsIn(after: string, before: string, budget: DiffBudget): (mark: PlacedMark) => number {
   const tokens = tokensOf(before);
-  const splices = splicesOf(tokens, wordChanges(tokens, tokensOf(after), budget));
+  const splices = splicesOfWordChanges(tokens, wordChanges(tokens, tokensOf(after), budget));
   return ({ type, at }) => {
     let shift = 0;
     for (const { from, to, insert } of splices) {

@@ -16,7 +16,7 @@ import type { Passage } from './passages.ts';
 import { guardEntries } from './replaced-entries.ts';
 
 export function mergePassage(passage: Passage, isTableHead: boolean, budget: DiffBudget): MergedText {
-  const texts = mapSides((side) => textOf(passage.lines[side]));
+  const texts = mapSides((side) => textOfLines(passage.lines[side]));
   // Laptops in different time zones generate different headings for the same conflict.
   if (texts.every(isConflictHeading)) return cleanMerge(texts[0] < texts[1] ? texts[0] : texts[1]);
   const bare = mapSides((side) => withoutCriticMarks(texts[side]));
@@ -31,7 +31,7 @@ export function mergePassage(passage: Passage, isTableHead: boolean, budget: Dif
     : merged;
 }
 
-export function textOf(lines: readonly StampedLine[]): string {
+export function textOfLines(lines: readonly StampedLine[]): string {
   return lines.map(({ text }) => text).join('\n');
 }
 

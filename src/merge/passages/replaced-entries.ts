@@ -9,7 +9,7 @@
  */
 import { wordsOf } from '../../text/tokens.ts';
 import { isReplaced } from '../words/likeness.ts';
-import { cellsOf, isListItem, isProse, isRow, isTicked, hasBodyText, splitMarker } from '../words/line-syntax.ts';
+import { cellTextsOf, isListItem, isProse, isRow, isTicked, hasBodyText, splitMarker } from '../words/line-syntax.ts';
 import { conflictingMerge, type MergedText } from '../words/merged-text.ts';
 import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
@@ -45,7 +45,7 @@ function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
  * before that is just a row counter.
  */
 function riskInRow(base: string, texts: PerSide<string>, side: Side): Risk {
-  const [old, own, other] = [cellsOf(base), cellsOf(texts[side]), cellsOf(texts[otherSide(side)])];
+  const [old, own, other] = [cellTextsOf(base), cellTextsOf(texts[side]), cellTextsOf(texts[otherSide(side)])];
   const nameAt = Math.max(
     0,
     old.findIndex((cell) => /\p{L}/u.test(cell)),

@@ -10,7 +10,7 @@ import { isCleanMerge } from '../words/merged-text.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { unwrapLines } from '../words/wrapping.ts';
 import { keptIds } from './kept-ids.ts';
-import { mergePassage, textOf } from './merge-passage.ts';
+import { mergePassage, textOfLines } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';
 import { quotesIn, unquote, type Quote } from './quotes.ts';
 
@@ -58,7 +58,7 @@ export function resolvePassages(
   const context = { stamp, sign, budget, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
   const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1], ...properties]), budget);
   for (const passage of passages) {
-    const deleter = sides.find((side) => passage.areParagraphs === true && !hasWords(textOf(passage.lines[side])));
+    const deleter = sides.find((side) => passage.areParagraphs === true && !hasWords(textOfLines(passage.lines[side])));
     if (deleter === undefined) {
       updateUnseenQuotes(passage, context);
       settle(passage, context);
@@ -87,7 +87,7 @@ function settle(passage: Passage, context: Context): void {
   const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
   const ids = keptIds(texts, passage, first);
-  const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
+  const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOfLines(lines[first]) ? other : kept;
   let result = texts.map((text, i): StampedLine => ({
     id: ids.get(i) ?? firstAddedId(other) + i,
     text,
@@ -135,12 +135,12 @@ function quoteDeletedParagraph(
   }
   if (
     changed === undefined ||
-    !hasWords(textOf(lines[side])) ||
-    unwrapLines(textOf(lines[side])) === unwrapLines(base ?? '')
+    !hasWords(textOfLines(lines[side])) ||
+    unwrapLines(textOfLines(lines[side])) === unwrapLines(base ?? '')
   )
     return;
   const { edit } = changed;
-  const version = textOf(lines[side]).split('\n');
+  const version = textOfLines(lines[side]).split('\n');
   const texts = edit === null ? version : ['', ...quoteVersion(version, sign(edit), 1)];
   host.lines[side] = changed;
   host.result = texts.map((text, i) => ({ id: firstAddedId(changed) + i, text, stamp, edit }));

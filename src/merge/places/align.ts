@@ -7,7 +7,7 @@ import { orderOf } from '../../notes/stamps/draft-versions.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import { isMechanical, sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../notes/stamps/merge.ts';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 import { isPasted } from './origins.ts';
@@ -24,7 +24,7 @@ export function align(
   wasDeleted: DeletionPredicate,
   arrived: readonly EditRef[] = [],
 ): AlignedLines {
-  const linesById = mapSides((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
+  const linesById = mapSides((side) => new Map(stampedLinesOf(notes[side]).map((line) => [line.id, line])));
   const histories = new LineHistories(notes, arrived);
   const repeated = repeatedMerges(notes, linesById, histories);
   const places = new Map<LineId, LinePlace>();

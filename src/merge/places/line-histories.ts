@@ -14,7 +14,7 @@ import {
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import { sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { isCreatedBy, isPasted } from './origins.ts';
 
@@ -111,7 +111,7 @@ export class LineHistories {
     const key = `${side} ${edit.editor} ${edit.sequence} ${edit.atMs}`;
     const known = this.#traces.get(key);
     if (known !== undefined) return known;
-    const lines = [...linesOf(this.#notes[side]), ...this.#notes[side].earlier];
+    const lines = [...stampedLinesOf(this.#notes[side]), ...this.#notes[side].earlier];
     const hasTrace = lines.some((line) => sameEdit(line.edit, edit) || isCreatedBy(line.id, edit));
     this.#traces.set(key, hasTrace);
     return hasTrace;
@@ -128,7 +128,7 @@ export class LineHistories {
     if (earlier.length === 0 || logSteps.length === 0) return [];
     const until = newestStamp(new Map(logSteps));
     const isCommitted = isLogWriter(newestStamp(note.vector).writer);
-    const changed = linesOf(note).filter(({ id }) => this.#earlier[otherSide(side)].has(id));
+    const changed = stampedLinesOf(note).filter(({ id }) => this.#earlier[otherSide(side)].has(id));
     const presentStamps = new Map(changed.map(({ id, stamp }) => [id, stamp]));
     const wasReplaced = ({ id, stamp }: EarlierLine): boolean => {
       const present = presentStamps.get(id);
@@ -149,7 +149,7 @@ export class LineHistories {
     const texts = this.textsOf(id, side);
     return texts.flatMap(({ stamp: own, until, replacedBy }) => {
       if (replacedBy !== null || !sameStamp(own, stamp) || !this.#crissCrossMerges.has(stampKey(until))) return [];
-      this.#present ??= mapSides((each) => new Map(linesOf(this.#notes[each]).map((line) => [line.id, line])));
+      this.#present ??= mapSides((each) => new Map(stampedLinesOf(this.#notes[each]).map((line) => [line.id, line])));
       return [...texts, this.#present[side].get(id)].find((line) => line && sameStamp(line.stamp, until))?.text ?? [];
     });
   }

@@ -148,7 +148,7 @@ export function haveSameParent(places: PerSide<LinePlace>, parents: PerSide<Pare
 }
 
 /** Whether the line is in fenced or indented code on either side. */
-export function isInCode(place: LinePlace, parents: PerSide<Parents>): boolean {
+export function isPlaceInCode(place: LinePlace, parents: PerSide<Parents>): boolean {
   return sides.some((side) => {
     const [text, parent] = [textOn(place, side), parents[side].get(place)];
     const parentText = parent === undefined ? '' : textOn(parent, side);

@@ -3,7 +3,7 @@ import { hasSeen, newestStamp, sameStamp } from '../../notes/stamps/version-vect
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated, repeatedEdit } from '../../notes/stamps/repeated-edits.ts';
-import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { fromLines, stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { marksOfPlace, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
@@ -17,7 +17,7 @@ export function hasComments({ text, earlier }: StampedNote): boolean {
 
 export function uncommentedVersions(notes: PerSide<StampedNote>): PerSide<StampedNote> {
   const histories = new LineHistories(notes);
-  const lines = mapSides((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
+  const lines = mapSides((side) => new Map(stampedLinesOf(notes[side]).map((line) => [line.id, line])));
   const presentMarks = new Set(notes.flatMap(({ text }) => criticMarksIn(text.toString())).map(({ source }) => source));
   return mapSides((side) => {
     const note = notes[side];

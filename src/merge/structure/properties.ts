@@ -10,7 +10,7 @@ import {
 } from '../../markdown/grammar/properties.ts';
 import { derivedId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { isConflictHeading, quoteMark, quoteVersion } from '../../text/second-version.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import { firstAddedId, lastChanged, leadingSide, type ConflictSigner } from '../passages/settle-passage.ts';
 import { flagStructure, newLine, resultLines, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { mapSides, otherSide, sides, type Side } from '../words/sides.ts';
@@ -85,8 +85,8 @@ function settleProperty(
   const { versions, base } = property;
   const { stamp } = alignment;
   const places = alignment.places.filter((place) => property.places.has(place));
-  const texts = mapSides((side) => textOf(versions[side].lines));
-  const merged = textOf(resultLines(places).map(({ line }) => line));
+  const texts = mapSides((side) => textOfLines(versions[side].lines));
+  const merged = textOfLines(resultLines(places).map(({ line }) => line));
   const isWhole = isOneProperty(merged, property) && standTogether(places, alignment);
   const newest = mapSides((side) => lastChanged(versions[side].lines));
   const first = leadingSide(newest);
@@ -121,13 +121,13 @@ function settleProperty(
 
 /** Whether the merged text is still a single valid property. Errors that one side already had are ignored. */
 function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
-  const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
+  const wasValid = versions.every(({ lines }) => propertiesInYaml(textOfLines(lines)) !== null);
   const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
   if (only === undefined || more.length > 0 || text.split('\n').some(isConflictHeading)) return false;
-  if (hasDuplicateKey(text) && !versions.some(({ lines }) => hasDuplicateKey(textOf(lines)))) return false;
+  if (hasDuplicateKey(text) && !versions.some(({ lines }) => hasDuplicateKey(textOfLines(lines)))) return false;
   // After `by: Ana`, YAML would parse a list item or block line as a continuation of that scalar.
   const losesList = !only.isList && versions.some(({ isList }) => isList);
-  const losesBlock = !beginsBlock(text) && versions.some(({ lines }) => beginsBlock(textOf(lines)));
+  const losesBlock = !beginsBlock(text) && versions.some(({ lines }) => beginsBlock(textOfLines(lines)));
   return !losesList && !losesBlock;
 }
 
@@ -142,7 +142,7 @@ function standTogether(places: readonly LinePlace[], alignment: AlignedLines): b
 }
 
 function isQuoted(lines: readonly string[], { places }: AlignedLines): boolean {
-  const note = textOf(resultLines(places).map(({ line }) => line));
+  const note = textOfLines(resultLines(places).map(({ line }) => line));
   return note.includes(`)\n${lines.map((line) => `${quoteMark}${line}\n`).join('')}`);
 }
 
@@ -162,7 +162,7 @@ function warnAboutLinesOutside({ places }: AlignedLines, { blocks }: PairedPrope
   );
   if (changed.length === 0) return;
   const lines = resultLines(places);
-  const count = frontMatterLineCount(textOf(lines.map(({ line }) => line)));
+  const count = frontMatterLineCount(textOfLines(lines.map(({ line }) => line)));
   const inside = new Set(lines.slice(0, count).map(({ place }) => place));
   const outside = changed.find((place) => !inside.has(place) && places.includes(place));
   if (outside !== undefined) flagStructure(outside, 'property');

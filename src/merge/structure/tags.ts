@@ -18,7 +18,7 @@ import {
 import { mayHaveTags } from '../../markdown/tags/tag-occurrences.ts';
 import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { isMechanical } from '../../notes/stamps/lines.ts';
-import { linesOf } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../notes/stamps/stamped-note.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import {
   flagStructure,
@@ -99,7 +99,7 @@ function flagTag({ places, notes, histories }: AlignedLines, tag: string): void 
   const place = lines[tagged.findIndex(({ tags }) => tags.some((each) => areRelated(each, tag)))]?.place;
   if (place === undefined) return;
   for (const side of sides) {
-    const line = linesOf(notes[side]).find(({ id }) => id === place.id);
+    const line = stampedLinesOf(notes[side]).find(({ id }) => id === place.id);
     // In a block list, a side's edit may have left this line alone and deleted another.
     const retag = notes[side].earlier.findLast(({ replacedBy }) => isMechanical(replacedBy))?.replacedBy;
     place.lines[side] = line === undefined ? null : { ...line, edit: retag ?? line.edit };
@@ -176,7 +176,7 @@ function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: P
 
 /** Removing a tag from a sentence leaves its name behind. */
 function remainsAsWord({ oldOrder, notes }: AlignedLines, side: Side, tag: string): boolean {
-  const lines = new Map(linesOf(notes[side]).map(({ id, text }) => [id, text]));
+  const lines = new Map(stampedLinesOf(notes[side]).map(({ id, text }) => [id, text]));
   return oldOrder.some(({ id, base }) => countAsWord(tag, lines.get(id) ?? '') > countAsWord(tag, base ?? ''));
 }
 

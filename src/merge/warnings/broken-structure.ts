@@ -5,7 +5,7 @@
 import { criticMarksOf } from '../../markdown/note-comments.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
-import { flagStructure, isInCode, isTouchedBy, resultLines, textOn } from '../places/places.ts';
+import { flagStructure, isPlaceInCode, isTouchedBy, resultLines, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { definedLabel } from '../words/line-syntax.ts';
 import { sides, type PerSide } from '../words/sides.ts';
@@ -14,7 +14,7 @@ import { sides, type PerSide } from '../words/sides.ts';
 export function flagAdjacentCodeEdits(places: readonly LinePlace[], parents: PerSide<Parents>): void {
   const lines = places.filter((place) => place.lines.some((line) => line !== null));
   const isSameChange = (place: LinePlace): boolean => place.lines[0]?.text === place.lines[1]?.text;
-  const isChangedCode = (place: LinePlace): boolean => !isSameChange(place) && isInCode(place, parents);
+  const isChangedCode = (place: LinePlace): boolean => !isSameChange(place) && isPlaceInCode(place, parents);
   const flaggedBlocks = new Set<LinePlace | undefined>();
   let isDue = false;
   for (const [i, place] of lines.entries()) {

@@ -2,7 +2,7 @@
 import { isDistinctive } from '../lines/blocks.ts';
 import { gapsIn, plainItems } from '../lines/new-lines.ts';
 import { splitParts } from '../lines/split-lines.ts';
-import { flagStructure, isInCode, parentsIn, resultText, textOn } from '../places/places.ts';
+import { flagStructure, isPlaceInCode, parentsIn, resultText, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, isListItem, hasBodyText } from '../words/line-syntax.ts';
@@ -76,7 +76,7 @@ export function flagEqualLines({ places }: AlignedLines, parents: PerSide<Parent
     const texts = new Set(telling(runs[1]).map(resultText));
     const repeated = telling(runs[0]).find((place) => texts.has(resultText(place)));
     if (repeated === undefined) continue;
-    if (isInCode(repeated, parents)) flagStructure(repeated, 'code');
+    if (isPlaceInCode(repeated, parents)) flagStructure(repeated, 'code');
     else repeated.finding ??= 'warning';
   }
 }

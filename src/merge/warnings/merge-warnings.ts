@@ -1,9 +1,9 @@
 /** Turns suspect places and repeated text into persistent merge warnings, which record each side's text and author. */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { derivedId, type EditRef, type LineId } from '../../notes/stamps/lines.ts';
-import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { reasonOf, warningId } from '../../text/warning-reasons.ts';
+import { warningReasonOf, warningId } from '../../text/warning-reasons.ts';
 import { fitWarnings } from '../../notes/text/fit-warnings.ts';
 import { splitWarning, type MergeWarning } from '../../notes/text/merge-warnings.ts';
 import type { Passage } from '../passages/passages.ts';
@@ -41,13 +41,13 @@ export function collectMergeWarnings(
   }
   const warnings = chosen.flatMap(({ places, ...range }) => {
     const edits = mapSides((side) => nearestEdit(places[side], side, alignment));
-    return warningsOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
+    return warningsForRange(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
   });
   return fitWarnings(warnings, merged.text);
 }
 
 /** Returns one warning, unless the range is too long for that. */
-export function warningsOf(
+export function warningsForRange(
   { reason, from, to, texts }: Omit<MergeWarningRange, 'places'>,
   { line, edits, stamp }: { readonly line: LineId; readonly edits: PerSide<EditRef | null>; readonly stamp: Stamp },
   merged: StampedNote,
@@ -81,8 +81,8 @@ const nearbyLines = 20;
  */
 export function isAsMerged(warning: MergeWarning, note: StampedNote, line: number): boolean {
   const to = Math.min(note.text.lines, line + nearbyLines);
-  return linesOf(note, Math.max(0, Math.min(line, to) - 1 - nearbyLines), to).some(
-    ({ id }) => warningId(reasonOf(warning.id), hashOf(id, warning)) === warning.id,
+  return stampedLinesOf(note, Math.max(0, Math.min(line, to) - 1 - nearbyLines), to).some(
+    ({ id }) => warningId(warningReasonOf(warning.id), hashOf(id, warning)) === warning.id,
   );
 }
 

@@ -5,7 +5,7 @@
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
-import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { fitWarnings } from '../../notes/text/fit-warnings.ts';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import type { Passage } from '../passages/passages.ts';
@@ -14,7 +14,7 @@ import type { PerSide } from '../words/sides.ts';
 import { flagCommentsInCode, flagAdjacentCodeEdits, flagDuplicateDefinitions } from './broken-structure.ts';
 import { flagDisplacedLines, flagEqualLines, flagLinesInSplits } from './displaced-lines.ts';
 import { repeatedRange } from './warning-ranges.ts';
-import { warningsOf, collectMergeWarnings } from './merge-warnings.ts';
+import { warningsForRange, collectMergeWarnings } from './merge-warnings.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
 
 /** The facts about a merge that its finished alignment no longer shows. */
@@ -56,7 +56,7 @@ export function reviewRepetitions(
   stamp: Stamp,
   merged: StampedNote,
 ): Review {
-  const lines = linesOf(merged);
+  const lines = stampedLinesOf(merged);
   const editors = edits.flatMap((edit) => edit?.editor ?? []);
   const [warnings, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
   const marked: TextRange[] = [];
@@ -65,7 +65,7 @@ export function reviewRepetitions(
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
     if (line === undefined || marked.some((each) => overlap(each, range))) continue;
     marked.push(range);
-    warnings.push(...warningsOf(range, { line, edits, stamp }, merged));
+    warnings.push(...warningsForRange(range, { line, edits, stamp }, merged));
     findings.push({ kind: 'warning', line, editors });
   }
   return { warnings: fitWarnings(warnings, merged.text), findings };

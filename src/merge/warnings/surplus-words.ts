@@ -7,7 +7,7 @@
  *     Pay.                  Eat.      Eat. Pay.
  */
 import type { StampedLine } from '../../notes/stamps/lines.ts';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import { quotesIn } from '../passages/quotes.ts';
 import { resultLines, type AlignedLines } from '../places/places.ts';
@@ -33,7 +33,7 @@ export function linesWithSurplusWords(
   let surplus = surplusWords(alignment, merged);
   if (surplus.size === 0) return [];
   const places = new Map(resultLines(alignment.places).map(({ line, place }) => [line.id, place]));
-  const lines = linesOf(merged);
+  const lines = stampedLinesOf(merged);
   const inConflicts = new Set(quotesIn(lines, ({ text }) => text).flatMap(({ first, all }) => [...first, ...all]));
   const texts = mapSides((side) => new Set(alignment.notes[side].text.iterLines()));
   // The lines of a split or join all end up at one place, which need not be the one that a side changed.
@@ -66,7 +66,7 @@ export function linesWithSurplusWords(
 function surplusWords({ notes, oldOrder }: AlignedLines, merged: StampedNote): WordBag {
   const base = oldOrder.map((place) => ({ text: place.base ?? '' }));
   const [old = none, first = none, second = none, result = none] = differing(
-    [base, ...[...notes, merged].map((note) => linesOf(note))].map(withoutQuotes),
+    [base, ...[...notes, merged].map((note) => stampedLinesOf(note))].map(withoutQuotes),
   ).map((lines) => WordBag.ofLines(lines.map(({ text }) => text.replace(tagOrLabel, ' '))));
   const beyond = (own: WordBag, other: WordBag): WordBag => result.without(own).without(other.without(old));
   return beyond(first, second).within(beyond(second, first));

@@ -25,8 +25,8 @@ export function findSuspectSentences(result: string, texts: PerSide<string | nul
   const [first, second] = texts;
   if (first === null || second === null || isRow(result) || [result, first, second].some(mayHaveCriticMarks))
     return { start: 0, text: result, versions: texts };
-  const merged = sentencesOf(result);
-  const written = [sentencesOf(first), sentencesOf(second)] as const;
+  const merged = splitSentences(result);
+  const written = [splitSentences(first), splitSentences(second)] as const;
   const writersAt = (i: number): number => written.filter((sentences) => sentences.at(i) === merged.at(i)).length;
   // A changed sentence can only be matched with its counterpart if the texts have the same number of sentences.
   const isInStep = written.every(({ length }) => length === merged.length);
@@ -47,6 +47,6 @@ export function findSuspectSentences(result: string, texts: PerSide<string | nul
 }
 
 /** Splits text into sentences, which concatenate back to the original. */
-export function sentencesOf(text: string): string[] {
+export function splitSentences(text: string): string[] {
   return text.split(sentenceStart);
 }

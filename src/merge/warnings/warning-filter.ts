@@ -3,7 +3,7 @@
  * result may be wrong. Every suspect place qualifies unless one of these rules shows it to be harmless.
  */
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import { newLine, parentsIn, parentsOnSides, resultText, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
@@ -12,7 +12,7 @@ import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts'
 import { WordBag } from '../words/word-bag.ts';
 import { takenOverHeadings } from './displaced-lines.ts';
 import { containsMostWords, type MergeWarningLocation } from './warning-locations.ts';
-import { sentencesOf } from './suspect-sentences.ts';
+import { splitSentences } from './suspect-sentences.ts';
 import { areHarmless, rewordingsOf, type Rewording } from './harmless-changes.ts';
 
 /** A word that one side replaced in this many lines is taken to be a rename. */
@@ -58,15 +58,15 @@ export class MergeWarningFilter {
 
   #isHarmlessMerge(place: LinePlace, base: string | null, written: PerSide<string>): boolean {
     const texts = mapSides((side) => withoutCriticMarks(written[side]));
-    const result = withoutCriticMarks(textOf(place.result));
+    const result = withoutCriticMarks(textOfLines(place.result));
     // One side replaced the line's text entirely, and both texts were kept. An extra list item is fine, but a paragraph
     // may now contradict itself.
     if (result === texts.join('\n') || result === `${texts[1]}\n${texts[0]}`) return texts.every(isListItem);
     if (base !== null && areHarmless(withoutCriticMarks(base), texts, this.#isEverywhere, this.#budget)) return true;
     if (!place.isChanged.includes(false)) return false;
     // Harmless if an edited sentence merely moved along when its line was joined to another.
-    const sentences = new Set(texts.flatMap(sentencesOf).map((sentence) => sentence.trim()));
-    return !texts.includes(result) && sentencesOf(result).every((sentence) => sentences.has(sentence.trim()));
+    const sentences = new Set(texts.flatMap(splitSentences).map((sentence) => sentence.trim()));
+    return !texts.includes(result) && splitSentences(result).every((sentence) => sentences.has(sentence.trim()));
   }
 
   /**

@@ -1,5 +1,5 @@
 /** Collects what each side had written wherever the merge rules raised a warning. */
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import { textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
@@ -27,7 +27,7 @@ export function findWarningLocations(
       const texts = mapSides((side) => {
         const lines = passage?.lines[side] ?? [place.lines[side]].filter((line) => line !== null);
         const all = [...lines, ...carriedLines(place, side, dropped, budget).filter((line) => !lines.includes(line))];
-        return all.length === 0 ? null : textOf(all);
+        return all.length === 0 ? null : textOfLines(all);
       });
       return { place, base: passage?.base ?? place.base, texts };
     });

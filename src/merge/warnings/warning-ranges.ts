@@ -1,9 +1,9 @@
 /** Chooses the range that a merge warning covers, so that a single choice resolves it. */
 import type { Text } from '@codemirror/state';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import type { MergeWarningReason } from '../../text/warning-reasons.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import { resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { isBlank, isHeading, hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
@@ -32,7 +32,7 @@ export class MergeWarningRanges {
 
   constructor({ places }: AlignedLines, merged: StampedNote) {
     const byId = new Map(resultLines(places).map(({ line, place }) => [line.id, place]));
-    const lines = linesOf(merged);
+    const lines = stampedLinesOf(merged);
     this.#text = merged.text;
     this.#places = lines.map(({ id }) => byId.get(id));
     this.#indexes = new Map(lines.map(({ id }, i) => [id, i]));
@@ -46,7 +46,7 @@ export class MergeWarningRanges {
     const reason = place.breaksStructure;
     const isOfBlock = reason === undefined || (reason === 'code' && place.base !== null);
     if (author !== undefined && isOfBlock) return this.#ofBlock(place, index, author);
-    const { start, text, versions } = findSuspectSentences(textOf(place.result), texts);
+    const { start, text, versions } = findSuspectSentences(textOfLines(place.result), texts);
     const from = this.#text.line(index + 1).from + start;
     // The gate may have replaced the line.
     if (this.#text.sliceString(from, from + text.length) !== text) return null;

@@ -1,6 +1,6 @@
 /** Distinguishes an edited text from a replacement. */
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { weightOf } from '../../text/tokens.ts';
+import { wordWeightOf } from '../../text/tokens.ts';
 import { WordBag } from './word-bag.ts';
 
 /** Spelling corrections are only detected up to this many word pairs. */
@@ -18,7 +18,7 @@ export function isReplaced(base: string, text: string): boolean {
   const [removed, added] = [before.without(after).words, after.without(before).words];
   const checksSpelling = removed.length * added.length <= maxComparisons;
   const lost = removed.filter((old) => !checksSpelling || !added.some((word) => isSpellingVariant(old, word)));
-  const weigh = (words: readonly string[]): number => words.reduce((sum, word) => sum + weightOf(word), 0);
+  const weigh = (words: readonly string[]): number => words.reduce((sum, word) => sum + wordWeightOf(word), 0);
   return added.length > 0 && lost.length > 0 && 2 * weigh(lost) >= weigh(before.words);
 }
 

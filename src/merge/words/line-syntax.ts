@@ -85,7 +85,7 @@ export function isRow(line: string): boolean {
 }
 
 /** Returns the texts of a row's cells, without their spaces. */
-export function cellsOf(line: string): string[] {
+export function cellTextsOf(line: string): string[] {
   return rowOf(line)?.cells.map((cell) => cell.trim()) ?? [];
 }
 

@@ -2,7 +2,7 @@
 import { diffArrays } from 'diff';
 import { commonEnds } from '../../notes/text/common-ends.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { endsSentence, hasWords, isCjkToken, weightOf } from '../../text/tokens.ts';
+import { endsSentence, hasWords, isCjkToken, wordWeightOf } from '../../text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import type { Side } from './sides.ts';
 
@@ -45,7 +45,7 @@ export function smallestChanges(base: readonly string[], changed: readonly strin
 }
 
 /** Converts token-level changes to character splices. */
-export function splicesOf(base: readonly string[], changes: readonly WordChange[]): Splice[] {
+export function splicesOfWordChanges(base: readonly string[], changes: readonly WordChange[]): Splice[] {
   const offsets = [0];
   for (const token of base) offsets.push((offsets.at(-1) ?? 0) + token.length);
   return changes.map(({ from, to, insert }) => ({
@@ -168,7 +168,7 @@ function rewrittenSentences(base: readonly string[], changes: readonly WordChang
     } else if (hasWords(token)) {
       if (letters === 0) from = i;
       to = i + 1;
-      const weight = weightOf(token);
+      const weight = wordWeightOf(token);
       letters += weight;
       if (isRemoved[i] === 0) kept += weight;
     }

@@ -21,7 +21,7 @@ import {
 } from './line-syntax.ts';
 import { cleanMerge, isCleanMerge, conflictingMerge, type MergedText } from './merged-text.ts';
 import { mapSides, otherSide, sides, type PerSide } from './sides.ts';
-import { smallestChanges, splicesOf } from './word-changes.ts';
+import { smallestChanges, splicesOfWordChanges } from './word-changes.ts';
 
 /** No editor wraps text narrower than this. */
 const leastWidth = 30;
@@ -140,7 +140,7 @@ function needsSpace(left: string, right: string): boolean {
 /** Maps the line breaks into a changed text. A break that followed a changed word still follows it. */
 function movedBreaks({ text, breaks }: Unwrapped, after: string, budget: DiffBudget): LineBreaks {
   const tokens = tokensOf(text);
-  const splices = splicesOf(tokens, smallestChanges(tokens, tokensOf(after), budget));
+  const splices = splicesOfWordChanges(tokens, smallestChanges(tokens, tokensOf(after), budget));
   const positionOf = (at: number): number => {
     let shift = 0;
     for (const { from, to, insert } of splices) {

@@ -20,7 +20,7 @@ import { isReachable } from './reach-protocol.ts';
 import type { Reachability, ReachProtocol } from './reach-protocol.ts';
 import { routeProbeAddress, routeTo } from './routes.ts';
 import type { Route } from './routes.ts';
-import { isBlank } from '../types.ts';
+import { isBlankHello } from '../types.ts';
 import type { NetworkOptions } from '../types.ts';
 
 /** Observations about the network of this laptop. Times are in milliseconds. */
@@ -282,7 +282,7 @@ export class NetworkDiagnosis implements Diagnosis {
     return {
       peer,
       name: contact.hello?.name ?? null,
-      appVersion: contact.hello === null || isBlank(contact.hello) ? null : contact.hello.appVersion,
+      appVersion: contact.hello === null || isBlankHello(contact.hello) ? null : contact.hello.appVersion,
       addresses: [...discovery.addressesOf(peer)].slice(0, 16),
       connection:
         connection === null

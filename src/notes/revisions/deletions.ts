@@ -133,7 +133,7 @@ export function lastOf(pieces: RevisionPieces): Revision {
 }
 
 /** Returns the authors of all pieces, in the order of their first edit. */
-export function authorsOf(pieces: RevisionPieces): Revision['authors'] {
+export function authorsOfPieces(pieces: RevisionPieces): Revision['authors'] {
   if (pieces.length === 1) return pieces[0].authors;
   const authors = new Map<number, Revision['authors'][number]>();
   for (const piece of pieces)
@@ -148,7 +148,7 @@ export function joinPieces(pieces: RevisionPieces, text: Text): Revision {
   const before = applyChanges(back, text);
   const earlier = joinPieces(allButLast(pieces), before);
   const reverse = extendReverse(earlier.reverse, back.invert(text), before);
-  return { ...last, index: earlier.index, kind: earlier.kind, authors: authorsOf(pieces), reverse };
+  return { ...last, index: earlier.index, kind: earlier.kind, authors: authorsOfPieces(pieces), reverse };
 }
 
 /** Returns the change from `text`, the text after a revision, to the text before the revision. */

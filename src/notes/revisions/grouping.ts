@@ -7,7 +7,7 @@ import { limits } from '../types.ts';
 import { deletesMarks, deletionsOfText, editsOnlyComments, markupSteps } from './comment-markup.ts';
 import {
   addsText,
-  authorsOf,
+  authorsOfPieces,
   deletesMost,
   endedByDeletion,
   isLargeDeletion,
@@ -47,7 +47,7 @@ export interface AuthoredEdit extends Authorship {
 /** Adds an edit to the pieces of the newest revision, or begins a revision. */
 export function groupEdit(pieces: RevisionPieces | null, edit: AuthoredEdit, rules: LevelRules): RegroupResult {
   if (canAbsorbComments(pieces, rules) && editsOnlyComments(edit)) {
-    const followsPause = durationWith({ ...lastOf(pieces), authors: authorsOf(pieces) }, edit) === null;
+    const followsPause = durationWith({ ...lastOf(pieces), authors: authorsOfPieces(pieces) }, edit) === null;
     return withComments(pieces, edit, followsPause);
   }
   const { editor, coauthors } = edit;
@@ -138,7 +138,7 @@ function groupByFirstAuthor(
   if (pieces === null) return beginAfter([], 'writing', edit);
   const [first] = pieces;
   const last = lastOf(pieces);
-  const authors = authorsOf(pieces);
+  const authors = authorsOfPieces(pieces);
   const durationMs = durationWith({ ...last, authors }, edit);
   const endAll = (): RegroupResult => beginAfter([joinPieces(pieces, edit.before)], 'writing', edit);
   const size = sizeOfEdit(edit.changes.desc, edit.before, rules);

@@ -1,5 +1,5 @@
 import type { ChangeSet, Text } from '@codemirror/state';
-import { decodeText } from '../encoding/byte-reader.ts';
+import { decodeString } from '../encoding/byte-reader.ts';
 import type { Splice } from '../text/splices.ts';
 
 /** A reverse delta, which turns a text back into an earlier one. */
@@ -44,7 +44,7 @@ export function extendReverse(reverse: ReverseChange, changes: ChangeSet, text: 
     const bytes = encoder.encode(text.sliceString(from, to));
     textBytes += bytes.length;
     // Copy the text, because a string slice would keep the whole line in memory.
-    return { from, to, insert: decodeText(bytes) };
+    return { from, to, insert: decodeString(bytes) };
   };
 
   // Using `desc` stops CodeMirror from concatenating the inserted text.

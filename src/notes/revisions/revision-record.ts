@@ -1,4 +1,4 @@
-import { ByteReader, decodeText } from '../encoding/byte-reader.ts';
+import { ByteReader, decodeString } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import type { Splice } from '../text/splices.ts';
@@ -107,7 +107,7 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
     if (from === to && splices.length > 0) throw damagedSnapshotError('two changes of a revision touch each other');
     to = from + reader.number(textLength - from);
     const bytes = reader.bytes(reader.number());
-    const insert = decodeText(bytes);
+    const insert = decodeString(bytes);
     if (insert.includes('\r')) throw damagedSnapshotError('a text contains a carriage return');
     splices.push({ from, to, insert });
     textBytes += bytes.length;

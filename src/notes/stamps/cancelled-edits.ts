@@ -1,5 +1,5 @@
 import type { LineId } from './lines.ts';
-import { linesOf, type StampedNote } from './stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from './stamped-note.ts';
 import { hasSeen, type VersionVector } from './version-vector.ts';
 
 /**
@@ -15,7 +15,7 @@ export function cancelsOutAfter(seen: VersionVector, draft: StampedNote): boolea
   // A line that was deleted and typed again has a new ID, so it is recognised by the line above it.
   const byPlace = new Map(replaced.map((line) => [`${line.above} ${line.text}`, line]));
   let above = null as LineId | null;
-  for (const { id, text, stamp } of linesOf(draft)) {
+  for (const { id, text, stamp } of stampedLinesOf(draft)) {
     if (hasSeen(seen, stamp)) {
       above = id;
       continue;

@@ -9,7 +9,7 @@ import type { MergeFinding } from './findings.ts';
 import { LineRuns } from './line-runs.ts';
 import type { IdRun, LineRun, StampedLine, StampedText } from './lines.ts';
 import type { RepeatedEdit } from './repeated-edits.ts';
-import { linesOf } from './stamped-note.ts';
+import { stampedLinesOf } from './stamped-note.ts';
 import type { DraftWarning, StampedNote } from './stamped-note.ts';
 
 export interface NoteDelta {
@@ -39,7 +39,7 @@ export function deltaOf(
   findings: readonly MergeFinding[],
 ): NoteDelta {
   const known: VersionVector = committed?.vector ?? new Map();
-  const lines = linesOf(draft);
+  const lines = stampedLinesOf(draft);
   const runs = draft.runs.slice().map((run) => (hasSeen(known, run.stamp) ? onlyIds(run) : run));
   const { title, formerTitles, vector, repeated } = draft;
   const texts = lines.filter(({ stamp }) => !hasSeen(known, stamp)).map(({ text }) => text);

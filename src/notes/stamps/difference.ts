@@ -5,7 +5,7 @@ import type { Splice } from '../text/splices.ts';
 import type { StampedLine } from './lines.ts';
 import { pairEqualEnds, pairEqualKeys, applyPairings, pairTexts, pairSuccessors } from './pair-lines.ts';
 import type { IndexPair, Pairing } from './pair-lines.ts';
-import { linesOf } from './stamped-note.ts';
+import { stampedLinesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
 /**
@@ -16,7 +16,7 @@ import type { StampedNote } from './stamped-note.ts';
 export function changeBetween(before: StampedNote, after: StampedNote, typingAt: number | null = null): ChangeSet {
   // The same result without pairing lines, which every member would do for each imported note.
   if (before.text.length === 0) return ChangeSet.of({ from: 0, insert: after.text }, 0);
-  const [old, lines] = [linesOf(before), linesOf(after)];
+  const [old, lines] = [stampedLinesOf(before), stampedLinesOf(after)];
   const i = typingAt === null ? -1 : before.text.lineAt(typingAt).number - 1;
   const j = i === -1 ? -1 : lines.findIndex(({ id, text }) => id === old[i]?.id && text === old[i].text);
   const typedLine: Pairing<StampedLine> = () => (j === -1 ? [] : [[i, j]]);

@@ -15,7 +15,7 @@ import type { EarlierLine } from './earlier-lines.ts';
 import { EvolvingText } from './evolving-text.ts';
 import { isMechanical, isRestore, sameEdit } from './lines.ts';
 import type { EditRef, LineId, StampedLine } from './lines.ts';
-import { linesOf } from './stamped-note.ts';
+import { stampedLinesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
 export interface DraftVersion {
@@ -49,7 +49,7 @@ interface LineEvent {
 }
 
 export function draftVersions(draft: StampedNote, committed: StampedNote | null): DraftVersion[] {
-  const [old, lines] = [committed === null ? [] : linesOf(committed), linesOf(draft)];
+  const [old, lines] = [committed === null ? [] : stampedLinesOf(committed), stampedLinesOf(draft)];
   const known = committed?.vector ?? new Map<string, number>();
   const earlier = draft.earlier.filter(({ until }) => !hasSeen(known, until));
   const unseen = [...earlier, ...lines].filter(({ stamp }) => !hasSeen(known, stamp));

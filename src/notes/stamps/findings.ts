@@ -2,7 +2,7 @@ import type { ByteReader } from '../encoding/byte-reader.ts';
 import type { ByteWriter } from '../encoding/byte-writer.ts';
 import type { EditorId } from '../types.ts';
 import type { LineId } from './lines.ts';
-import { linesOf, type StampedNote } from './stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from './stamped-note.ts';
 
 /** A merged line that someone should check, because it has a conflict or its meaning may have changed. */
 export interface MergeFinding {
@@ -41,7 +41,7 @@ export function summarize(
   note: StampedNote,
 ): { readonly hasConflict: boolean; readonly warningAt: number | null } {
   const flagged = new Set(findings.filter(({ kind }) => kind === 'warning').map(({ line }) => line));
-  const index = flagged.size === 0 ? -1 : linesOf(note).findIndex(({ id }) => flagged.has(id));
+  const index = flagged.size === 0 ? -1 : stampedLinesOf(note).findIndex(({ id }) => flagged.has(id));
   return {
     hasConflict: findings.some(({ kind }) => kind === 'two-versions'),
     warningAt: index < 0 ? null : note.text.line(index + 1).from,

@@ -6,7 +6,7 @@
  */
 import { isMechanical, sameEdit, type EditRef } from './lines.ts';
 import { mergeRepeatedEdits, repeatLimits, type RepeatedEdit } from './repeated-edits.ts';
-import { linesOf, type StampedNote } from './stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from './stamped-note.ts';
 
 /** Leaves most of `repeatLimits.edits` to the replayed edits themselves. */
 const maxReceipts = 8;
@@ -39,7 +39,7 @@ export function mergeWithReceipts(a: readonly RepeatedEdit[], b: readonly Repeat
 export function withReceiptsForDeletedLines(draft: StampedNote): StampedNote {
   const overwritten = draft.earlier.filter(({ edit, replacedBy }) => edit?.editor !== replacedBy?.editor);
   if (overwritten.length === 0) return draft;
-  const ids = new Set(linesOf(draft).map(({ id }) => id));
+  const ids = new Set(stampedLinesOf(draft).map(({ id }) => id));
   const edits = overwritten.filter(({ id }) => !ids.has(id)).flatMap(({ edit }) => edit ?? []);
   return { ...draft, repeated: withReceipts(draft.repeated, edits) };
 }

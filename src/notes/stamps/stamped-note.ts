@@ -69,7 +69,7 @@ export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote
 }
 
 /** Returns the lines in [`from`, `to`), indexed from 0. */
-export function linesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from = 0, to = text.lines): StampedLine[] {
+export function stampedLinesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from = 0, to = text.lines): StampedLine[] {
   const texts = lineTexts(text, from, to);
   const lines: StampedLine[] = [];
   for (const { id, count, stamp, edit } of runs.slice(from, to))
@@ -77,13 +77,13 @@ export function linesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from
   return lines;
 }
 
-/** Like `linesOf`, without stamps. Avoids `iterLines` for a whole note and for a single line, where it is three times as slow. */
+/** Like `stampedLinesOf`, without stamps. Avoids `iterLines` for a whole note and for a single line, where it is three times as slow. */
 export function lineTexts(text: Text, from: number, to: number): string[] {
   if (to - from === text.lines) return text.toJSON();
   return to - from === 1 && to <= text.lines ? [text.line(to).text] : [...text.iterLines(from + 1, to + 1)];
 }
 
-/** The inverse of `linesOf`, for the step `stamp`. Duplicate IDs are replaced, and an empty list becomes one empty line. */
+/** The inverse of `stampedLinesOf`, for the step `stamp`. Duplicate IDs are replaced, and an empty list becomes one empty line. */
 export function fromLines(lines: readonly StampedLine[], stamp: Stamp): Pick<StampedNote, 'text' | 'runs'> {
   if (lines.length === 0)
     return fromLines([{ id: derivedId(stamp.writer, stamp.step), text: '', stamp, edit: null }], stamp);

@@ -18,7 +18,7 @@ import { isMechanical, sameEdit } from '../stamps/lines.ts';
 import type { EditRef, Stamped } from '../stamps/lines.ts';
 import { keepBoth, mergedVersion } from '../stamps/merge.ts';
 import { mergeWithReceipts } from '../stamps/receipts.ts';
-import { fromLines, linesOf } from '../stamps/stamped-note.ts';
+import { fromLines, stampedLinesOf } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { authorId, type Author } from '../text/author-ids.ts';
@@ -99,7 +99,7 @@ export function evaluateDraft(
   if (!note.hasRoomFor(context.member)) return 'too-many';
 
   const stamp = logStamp(committed, writer, context);
-  const lines = linesOfDelta(delta, linesOf(committed));
+  const lines = linesOfDelta(delta, stampedLinesOf(committed));
   const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [], warnings: [] };
   const joined = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
   const version = rules.keepsReceipts

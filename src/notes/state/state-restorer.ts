@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
 import { ByteQueue } from '../encoding/byte-queue.ts';
-import { ByteReader, decodeText } from '../encoding/byte-reader.ts';
+import { ByteReader, decodeString } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { rulesOf, type LevelRules } from '../feature-levels.ts';
 import { supportedFeatureLevel } from '../supported-level.ts';
@@ -364,7 +364,7 @@ function* parseText(units: number): BlockParser<Text> {
   const pieces: string[] = [];
   let length = 0;
   while (length < units) {
-    const piece = decodeText(yield);
+    const piece = decodeString(yield);
     // Enforce the canonical encoding: every block must be full, unless it is the last or would split a surrogate pair.
     const full = Math.min(textBlockLength, units - length);
     if (piece.length !== full && piece.length !== textBlockLength - 1)

@@ -6,7 +6,7 @@ import type { LevelRules } from '../feature-levels.ts';
 import { hasSeen, isLogWriter, maxWriters, stampKey, type VersionVector } from '../stamps/version-vector.ts';
 import { sameEdit, type EditRef, type StampedLine } from '../stamps/lines.ts';
 import { isRepeated, repeatLimits } from '../stamps/repeated-edits.ts';
-import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { limits, type EditorId } from '../types.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { isValidId } from './valid-values.ts';
@@ -67,7 +67,7 @@ export function tombstoneCoversEdit({ lastEdits }: Tombstone, edit: EditRef | nu
 export function tombstoneCoversVersion(tombstone: Tombstone, version: StampedNote): boolean {
   const { vector } = tombstone;
   const arrived = version.repeated.filter(({ edit }) => tombstoneCoversEdit(tombstone, edit));
-  const lines = linesOf(version);
+  const lines = stampedLinesOf(version);
   // A long edit has fingerprints of its last lines only, but all its lines are from the same step.
   const long = arrived.filter((each) => each.lines.length === repeatLimits.lines);
   const longSteps = new Set(lines.filter((line) => isRepeated(long, line)).map(({ stamp }) => stampKey(stamp)));

@@ -5,7 +5,7 @@
 import type { Text } from '@codemirror/state';
 import { Hasher } from '../encoding/hash128.ts';
 import {
-  authorsOf,
+  authorsKeyOf,
   truncateWarning,
   warningHashes,
   warningLimits,
@@ -27,7 +27,7 @@ export function fitWarnings<Each extends MergeWarning>(warnings: readonly Each[]
     const dropped = new Set(hidden.slice(0, excess));
     return warnings.filter((warning) => !dropped.has(warning));
   }
-  const haveSameAuthors = (a: MergeWarning, b: MergeWarning): boolean => authorsOf(a) === authorsOf(b);
+  const haveSameAuthors = (a: MergeWarning, b: MergeWarning): boolean => authorsKeyOf(a) === authorsKeyOf(b);
   const areAdjacent = (a: Shown<Each>, b: Shown<Each>): boolean =>
     haveSameAuthors(a, b) && text.lineAt(b.from).number <= text.lineAt(endOf(a)).number + 2;
   let shown = warnings.filter((each): each is Shown<Each> => each.from !== null).sort((a, b) => a.from - b.from);

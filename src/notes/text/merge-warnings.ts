@@ -188,7 +188,7 @@ function startIn(insertions: readonly Insertion[], text: string): number | null 
 function isAboutSameChanges(a: MergeWarning, b: MergeWarning): boolean {
   if (a.from === null || b.from === null) return false;
   if (a.from + a.text.length <= b.from || b.from + b.text.length <= a.from) return false;
-  return authorsOf(a) === authorsOf(b);
+  return authorsKeyOf(a) === authorsKeyOf(b);
 }
 
 function encloses(outer: MergeWarning, inner: MergeWarning): boolean {
@@ -197,7 +197,7 @@ function encloses(outer: MergeWarning, inner: MergeWarning): boolean {
 }
 
 /** Returns a key that is the same for all warnings about the same two people. */
-export function authorsOf({ sides }: MergeWarning): string {
+export function authorsKeyOf({ sides }: MergeWarning): string {
   return sides
     .map(({ editor }) => editor ?? '')
     .sort()

@@ -7,7 +7,7 @@
  * - An edit that is acknowledged as committed may never reach the outbox, but its caller's next edit builds on it. The mark is
  *   written to the `AppliedFile` before the acknowledgement.
  */
-import { isCount, isRecord } from '../../sync/session/listed-commands.ts';
+import { isWholeNumber, isRecord } from '../../sync/session/listed-commands.ts';
 import { appliedKey, decodeJson, type OutboxEntries } from '../../sync/session/outbox-records.ts';
 import type { AppliedMark } from '../../storage/types.ts';
 import type { LogContents } from '../../storage/types.ts';
@@ -25,7 +25,7 @@ function withAppliedMark(log: LogContents, mark: unknown): LogContents {
   const { hardState, base, entries } = log;
   if (!isRecord(mark)) return log;
   const { epoch, index, term } = mark;
-  if (epoch !== hardState.epoch || !isCount(index) || index <= Math.max(hardState.commitIndex, base.index)) return log;
+  if (epoch !== hardState.epoch || !isWholeNumber(index) || index <= Math.max(hardState.commitIndex, base.index)) return log;
   const entry = entries.at(index - base.index - 1);
   if (entry === undefined || entry.term !== term) return log;
   return { ...log, hardState: { ...hardState, commitIndex: entry.index } };

@@ -8,7 +8,7 @@ import { guardDecode, required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { lastPurgedNote } from './purge-record.ts';
-import { restoreState } from './restore-state.ts';
+import { restoreStoredState } from './restore-state.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible } from '../../consensus/snapshot-format.ts';
 import { LogReplay } from './log-replay.ts';
 import { replayUpTo } from './salvage-notes.ts';
@@ -68,7 +68,7 @@ export async function writeMergeBase(
 /** Throws DecodeError, SnapshotDamagedError or SnapshotError. */
 export async function readMergeBase(store: SnapshotStore, stored: StoredSnapshot, clock: Clock): Promise<MergeBase> {
   const { snapshot, tail } = decodeMetadata(stored);
-  return { notes: await restoreState(clock, store, stored), snapshot, tail };
+  return { notes: await restoreStoredState(clock, store, stored), snapshot, tail };
 }
 
 /** True if notes have been permanently deleted since the merge base was written. Throws DecodeError. */

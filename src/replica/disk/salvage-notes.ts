@@ -8,7 +8,7 @@ import type { StoragePorts } from '../../storage/data-directory.ts';
 import type { SnapshotStore } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { isIoError } from '../../storage/errors.ts';
-import { restoreState } from './restore-state.ts';
+import { restoreStoredState } from './restore-state.ts';
 import { decodeSnapshotMetadata } from '../../consensus/snapshot-format.ts';
 import { LogReplay } from './log-replay.ts';
 
@@ -72,7 +72,7 @@ export async function replayUpTo(
 ): Promise<LogReplay | null> {
   const stored = store.all.find(({ id }) => id.index <= index);
   // A newer snapshot may replace this one while it is being read.
-  const notes = stored === undefined ? new NotesState() : await restoreState(clock, store, stored).catch(() => null);
+  const notes = stored === undefined ? new NotesState() : await restoreStoredState(clock, store, stored).catch(() => null);
   if (notes === null) return null;
   const replay = new LogReplay(notes, stored === undefined ? null : decodeSnapshotMetadata(stored.metadata));
   await replay.takeUpTo(index, entries, clock);
@@ -98,7 +98,7 @@ async function newestReadable(
       try {
         return {
           snapshot: decodeSnapshotMetadata(stored.metadata),
-          notes: await restoreState(ports.clock, store, stored),
+          notes: await restoreStoredState(ports.clock, store, stored),
         };
       } catch (error) {
         if (isIoError(error)) throw error;

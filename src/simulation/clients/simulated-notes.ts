@@ -1,6 +1,6 @@
 import { NotesState } from '../../notes/state/state-machine.ts';
 import { restoreState } from '../../notes/state/state-restorer.ts';
-import { concat, decodeText, encodeText } from '../shared/bytes.ts';
+import { concat, decodeUtf8, encodeUtf8 } from '../shared/bytes.ts';
 import type { ApplyResult } from '../../notes/state/apply-result.ts';
 import type { Command } from '../../notes/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
@@ -41,29 +41,29 @@ export class SimulatedNotes {
 }
 
 export function decodeRegisterValue(value: Uint8Array | null): string | null {
-  return value === null ? null : decodeText(value);
+  return value === null ? null : decodeUtf8(value);
 }
 
 /** Returns the register that a command writes, or null if the command writes none. */
 export function registerWrite(payload: Uint8Array): { readonly name: string; readonly action: RegisterAction } | null {
   const command = decodeCommand(payload);
   if (command.type === 'set-register')
-    return { name: command.name, action: { type: 'set', value: decodeText(command.value) } };
+    return { name: command.name, action: { type: 'set', value: decodeUtf8(command.value) } };
   if (command.type !== 'compare-and-set-register') return null;
   const { name, expected, value } = command;
   const outcome = { type: 'unknown' } as const;
   return {
     name,
-    action: { type: 'compare-and-set', expected: decodeRegisterValue(expected), value: decodeText(value), outcome },
+    action: { type: 'compare-and-set', expected: decodeRegisterValue(expected), value: decodeUtf8(value), outcome },
   };
 }
 
-export function encodeCommand(command: Command): Uint8Array {
+export function encodeSimulatedCommand(command: Command): Uint8Array {
   if (command.type === 'set-register')
-    return encodeText(JSON.stringify({ ...command, value: decodeText(command.value) }));
-  if (command.type !== 'compare-and-set-register') return encodeText(JSON.stringify(command));
-  const texts = { value: decodeText(command.value), expected: decodeRegisterValue(command.expected) };
-  return encodeText(JSON.stringify({ ...command, ...texts }));
+    return encodeUtf8(JSON.stringify({ ...command, value: decodeUtf8(command.value) }));
+  if (command.type !== 'compare-and-set-register') return encodeUtf8(JSON.stringify(command));
+  const texts = { value: decodeUtf8(command.value), expected: decodeRegisterValue(command.expected) };
+  return encodeUtf8(JSON.stringify({ ...command, ...texts }));
 }
 
 /** All members apply the same payload object, so each payload is parsed once only. */
@@ -72,10 +72,10 @@ const decodedCommands = new WeakMap<Uint8Array, Command>();
 function decodeCommand(payload: Uint8Array): Command {
   const known = decodedCommands.get(payload);
   if (known !== undefined) return known;
-  const command = JSON.parse(decodeText(payload)) as WithTexts<Command>;
+  const command = JSON.parse(decodeUtf8(payload)) as WithTexts<Command>;
   if ('expected' in command)
-    command.expected = command.expected === null ? null : encodeText(command.expected as string);
-  if ('value' in command) command.value = encodeText(command.value as string);
+    command.expected = command.expected === null ? null : encodeUtf8(command.expected as string);
+  if ('value' in command) command.value = encodeUtf8(command.value as string);
   decodedCommands.set(payload, command as Command);
   return command as Command;
 }

@@ -1,5 +1,5 @@
-import { encodeCommand, decodeRegisterValue, sharedNote } from '../clients/simulated-notes.ts';
-import { encodeText } from '../shared/bytes.ts';
+import { encodeSimulatedCommand, decodeRegisterValue, sharedNote } from '../clients/simulated-notes.ts';
+import { encodeUtf8 } from '../shared/bytes.ts';
 import type { RequestId } from '../../raft/types.ts';
 import type { SimulatedCluster } from '../members/cluster.ts';
 import type { SimulatedMember } from '../members/member.ts';
@@ -50,9 +50,9 @@ function write(
   if (run === null || member.isPaused) return;
   const { coverage } = cluster;
   const value = cluster.newValue();
-  const bytes = encodeText(value);
+  const bytes = encodeUtf8(value);
   const current = run.notes.state.register(register);
-  const payload = encodeCommand(
+  const payload = encodeSimulatedCommand(
     verb === 'set'
       ? { type: 'set-register', name: register, value: bytes }
       : { type: 'compare-and-set-register', name: register, expected: current, value: bytes },
@@ -85,13 +85,13 @@ export function edit(member: SimulatedMember): void {
   const { state } = run.notes;
   const document = state.find(sharedNote);
   if (document === null) {
-    member.propose(encodeCommand({ type: 'create-note', note: sharedNote, title: 'Shared' }));
+    member.propose(encodeSimulatedCommand({ type: 'create-note', note: sharedNote, title: 'Shared' }));
     return;
   }
   const { length } = document.text;
   const sequence = Math.max(member.lastEdit, state.lastSequence(sharedNote, member.id)) + 1;
   const command = { note: sharedNote, base: document.version, sequence };
-  const payload = encodeCommand(
+  const payload = encodeSimulatedCommand(
     sequence % changesPerDeletion === 0
       ? { ...command, type: state.inBin(sharedNote) === null ? 'delete-note' : 'restore-note' }
       : { ...command, type: 'edit-note', changes: length === 0 ? [[0, 'x']] : [[0, 'x'], length] },
@@ -105,5 +105,5 @@ export function burst(cluster: SimulatedCluster, member: SimulatedMember, count:
 }
 
 export function uniqueWriteCommand(cluster: SimulatedCluster, register: string): Uint8Array {
-  return encodeCommand({ type: 'set-register', name: register, value: encodeText(cluster.newValue()) });
+  return encodeSimulatedCommand({ type: 'set-register', name: register, value: encodeUtf8(cluster.newValue()) });
 }

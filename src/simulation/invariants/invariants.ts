@@ -1,7 +1,7 @@
 import { idleTiming } from '../shared/settings.ts';
 import { violated } from '../shared/violation.ts';
 import { checkElected, recordVote } from './election-checks.ts';
-import { checkCommit, checkHeartbeats, checkLeader, checkTransfer } from './leader-checks.ts';
+import { checkCommit, checkHeartbeats, checkLeaderInvariants, checkTransfer } from './leader-checks.ts';
 import { isSameValue, Ledger } from './ledger.ts';
 import { isDurable } from './observed-member.ts';
 import { ReadChecks } from './read-checks.ts';
@@ -257,7 +257,7 @@ export class Invariants {
         checkElected(member, term, persist, this.observed, this.coverage);
       else if (persist !== null && (persist.truncateFrom !== null || persist.resetTo !== null))
         violated('leader-append-only', `${member.id} truncated its log while it was the leader of term ${term}`);
-      checkLeader(member, status, persist, this);
+      checkLeaderInvariants(member, status, persist, this);
       checkTransfer(member, status, result.effects, localMs, settings);
       checkHeartbeats(member, status, result, localMs, settings);
     }

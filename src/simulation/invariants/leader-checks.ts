@@ -27,7 +27,7 @@ interface Observations {
  * Checks that a leader steps down once removed, correctly tracks what its followers have on disk, and only makes valid
  * membership changes.
  */
-export function checkLeader(
+export function checkLeaderInvariants(
   leader: ObservedMember,
   status: RaftStatus,
   persist: PersistEffect | null,

@@ -1,6 +1,6 @@
-import { encodeCommand } from '../clients/simulated-notes.ts';
+import { encodeSimulatedCommand } from '../clients/simulated-notes.ts';
 import { startRead } from '../faults/client-operations.ts';
-import { encodeText } from '../shared/bytes.ts';
+import { encodeUtf8 } from '../shared/bytes.ts';
 import type { Effect } from '../../raft/types.ts';
 import type { SimulatedCluster } from '../members/cluster.ts';
 import type { SimulatedMember } from '../members/member.ts';
@@ -112,5 +112,5 @@ export class Clients {
 }
 
 export function writeCommand(text: string): Uint8Array {
-  return encodeCommand({ type: 'set-register', name: register, value: encodeText(text) });
+  return encodeSimulatedCommand({ type: 'set-register', name: register, value: encodeUtf8(text) });
 }

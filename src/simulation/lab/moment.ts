@@ -1,5 +1,5 @@
 import { allExtensions, noExtensions, type Extensions } from '../../raft/extensions.ts';
-import { decodeText, encodeText } from '../shared/bytes.ts';
+import { decodeUtf8, encodeUtf8 } from '../shared/bytes.ts';
 import { globalActions, linkActions, maxTextLength, memberActions, messageActions } from './actions.ts';
 import { labBugIds, labBugs, type LabBugId } from './bugs.ts';
 import { figureIds, figures, type FigureId } from './figures.ts';
@@ -94,7 +94,7 @@ function fieldsOf(action: LabAction): (string | number)[] {
   const { type } = action;
   // The text may end halfway through an emoji. Round-trip it through UTF-8 to get the replacement character that the
   // members see.
-  if ('text' in action) return [type, action.member, encodeURIComponent(decodeText(encodeText(action.text)))];
+  if ('text' in action) return [type, action.member, encodeURIComponent(decodeUtf8(encodeUtf8(action.text)))];
   if ('member' in action) return [type, action.member];
   if ('message' in action) return [type, action.message];
   return 'from' in action ? [type, action.from, action.to] : [type];

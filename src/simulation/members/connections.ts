@@ -1,4 +1,4 @@
-import { sendSnapshot } from './snapshot-transfer.ts';
+import { transferSnapshot } from './snapshot-transfer.ts';
 import type { MemberId, Message } from '../../raft/types.ts';
 import type { Environment } from './environment.ts';
 import type { MemberRun, MessageInput, SendEffect, SendSnapshotEffect } from './member-run.ts';
@@ -51,7 +51,7 @@ export class Connections implements MemberLinks {
 
   sendSnapshot(sender: SimulatedMember, run: MemberRun, effect: SendSnapshotEffect): void {
     const receiver = this.#members.get(effect.to);
-    if (receiver !== undefined) sendSnapshot(this.#environment, sender, run, receiver, effect);
+    if (receiver !== undefined) transferSnapshot(this.#environment, sender, run, receiver, effect);
   }
 
   openAll(member: SimulatedMember): void {

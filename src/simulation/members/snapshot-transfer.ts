@@ -28,7 +28,7 @@ interface ChunkTransfer extends SendAttempt {
  * is sent. The receiver keeps its chunks, and the synced ones survive a crash, so a later transfer of the same snapshot
  * can resume from there, even under another leader.
  */
-export function sendSnapshot(
+export function transferSnapshot(
   environment: Environment,
   sender: SimulatedMember,
   senderRun: MemberRun,

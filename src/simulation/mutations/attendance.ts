@@ -22,8 +22,8 @@ export const attendance: readonly Mutation[] = [
   {
     name: 'several voters are demoted at once without a joint configuration',
     file: 'voter-presence.ts',
-    snippet: 'applyChanges(configuration, changes), changes, core.self',
-    replacement: '{ ...applyChanges(configuration, changes), votersOutgoing: [] }, changes, core.self',
+    snippet: 'applyConfigurationChanges(configuration, changes), changes, core.self',
+    replacement: '{ ...applyConfigurationChanges(configuration, changes), votersOutgoing: [] }, changes, core.self',
   },
   {
     name: 'voters are demoted before the previous change is committed',

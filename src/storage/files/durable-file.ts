@@ -8,12 +8,12 @@ import type { FileLayer } from './file-layer.ts';
  * An interrupted call may leave a file that ends in `.tmp`.
  */
 export async function writeFileDurably(path: string, bytes: Uint8Array, files: FileLayer = nodeFiles): Promise<void> {
-  await replaceFile(path, bytes, files);
+  await writeAndRename(path, bytes, files);
   await files.syncDirectory(dirname(path));
 }
 
 /** The first half of `writeFileDurably`: the caller must sync the directory next. A failure changes nothing. */
-export async function replaceFile(path: string, bytes: Uint8Array, files: FileLayer): Promise<void> {
+export async function writeAndRename(path: string, bytes: Uint8Array, files: FileLayer): Promise<void> {
   const temporary = await writeTemporary(path, bytes, files);
   try {
     await files.rename(temporary, path);

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { randomBytes } from 'node:crypto';
-import { replaceFile } from '../files/durable-file.ts';
+import { writeAndRename } from '../files/durable-file.ts';
 import { DiskFullError, isDiskFull } from '../errors.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 import { encodeSegmentHeader, finishFrame, padOf, segmentHeaderBytes } from './segment-format.ts';
@@ -184,7 +184,7 @@ export class SegmentWriter {
 
 async function createDurably(path: string, content: Uint8Array, files: FileLayer): Promise<void> {
   try {
-    await replaceFile(path, content, files);
+    await writeAndRename(path, content, files);
   } catch (error) {
     throw isDiskFull(error) ? new DiskFullError(path, error) : error;
   }

@@ -41,7 +41,7 @@ export function* changesSince(base: Buffer, chunks: Iterable<Uint8Array>): Gener
 }
 
 /** Returns null if the changes do not fit the base, or would give more than `maxBytes`. */
-export function applyChanges(base: Buffer, changes: Buffer, maxBytes: number): Buffer | null {
+export function applySnapshotChanges(base: Buffer, changes: Buffer, maxBytes: number): Buffer | null {
   // Two passes, because a tiny compressed file can have more steps than the heap could list.
   let totalBytes = 0;
   for (const part of partsOf(base, changes)) {

@@ -15,7 +15,7 @@ import { mergeEarlierLines } from '../../notes/stamps/earlier-lines.ts';
 import { LineRuns } from '../../notes/stamps/line-runs.ts';
 import { derivedId, sameEdit, type EditRef, type Stamped } from '../../notes/stamps/lines.ts';
 import { alignLines, replacedLines } from '../../notes/stamps/merge.ts';
-import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { fromLines, stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutLinks } from './changed-by.ts';
 
 /**
@@ -24,7 +24,7 @@ import { withoutLinks } from './changed-by.ts';
  * @param deleter is credited with the deleted lines, whose real deleter is not recorded
  */
 export function withMergeBase(version: StampedNote, base: StampedNote, deleter: EditRef): StampedNote {
-  const lines = linesOf(version);
+  const lines = stampedLinesOf(version);
   const edits = new Map(lines.map(({ id, edit }) => [id, edit]));
   const recorded = new Set(version.earlier.filter(({ stamp }) => hasSeen(base.vector, stamp)).map(({ id }) => id));
   const replaced = replacedLines([base], lines, newestStamp(version.vector))
@@ -38,8 +38,8 @@ export function withMergeBase(version: StampedNote, base: StampedNote, deleter: 
  * otherwise treat them as someone's edits.
  */
 export function withoutLinkUpdates(version: StampedNote, base: StampedNote, known: VersionVector): StampedNote {
-  const originals = new Map(linesOf(base).map((line) => [line.id, line]));
-  const lines = linesOf(version).map((line) => {
+  const originals = new Map(stampedLinesOf(base).map((line) => [line.id, line]));
+  const lines = stampedLinesOf(version).map((line) => {
     const original = originals.get(line.id);
     if (original === undefined || !isLogWriter(line.stamp.writer) || hasSeen(known, line.stamp)) return line;
     const isUpdate = sameEdit(original.edit, line.edit) && withoutLinks(original.text) === withoutLinks(line.text);
@@ -63,7 +63,7 @@ export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote
     if (changer !== null && previous === opposite[changer]) return null;
     previous = changer;
   }
-  const originals = linesOf(theirs).filter((line) => hasSeen(own.vector, line.stamp));
+  const originals = stampedLinesOf(theirs).filter((line) => hasSeen(own.vector, line.stamp));
   return { ...theirs, ...fromLines(originals, stamp) };
 }
 

@@ -1,7 +1,7 @@
 import { differOnlyInTags, taggedLines, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
 import { hasSeen, isLogWriter } from '../../notes/stamps/version-vector.ts';
 import { isMechanical, sameEdit, type LineId, type Stamped } from '../../notes/stamps/lines.ts';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { EditorId } from '../../notes/types.ts';
 
 const noLine: TaggedLine = { text: '', tags: [] };
@@ -11,12 +11,12 @@ const noLine: TaggedLine = { text: '', tags: [] };
  * version does not record. Link updates and tag renames or removals are not attributed to anyone.
  */
 export function changedBy(before: StampedNote, after: StampedNote): (EditorId | null)[] {
-  const old = new Map(linesOf(before).map((line) => [line.id, line]));
+  const old = new Map(stampedLinesOf(before).map((line) => [line.id, line]));
   const [oldTags, tags] = [taggedById(before), taggedById(after)];
   const keepsWords = (id: LineId): boolean => differOnlyInTags(oldTags.get(id) ?? noLine, tags.get(id) ?? noLine);
   const editors = new Set<EditorId | null>();
   if (after.title.text !== before.title.text) editors.add(after.title.edit?.editor ?? null);
-  for (const { id, text, edit } of linesOf(after)) {
+  for (const { id, text, edit } of stampedLinesOf(after)) {
     const line = old.get(id);
     old.delete(id);
     if (line?.text === text) continue;
@@ -55,7 +55,7 @@ export function hasOnlyMechanicalEdits({ title, runs, earlier }: StampedNote): b
  * only names the last edit of each line, so the line looks like a mere tag change.
  */
 export function hasRetaggedWriting(version: StampedNote, theirs: StampedNote): boolean {
-  const retagged = linesOf(version).filter(({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.vector, stamp));
+  const retagged = stampedLinesOf(version).filter(({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.vector, stamp));
   if (retagged.length === 0) return false;
   const [tags, theirTags] = [taggedById(version), taggedById(theirs)];
   const seen = version.earlier.filter(({ stamp }) => hasSeen(theirs.vector, stamp));
@@ -67,5 +67,5 @@ export function hasRetaggedWriting(version: StampedNote, theirs: StampedNote): b
 
 function taggedById(note: StampedNote): Map<LineId, TaggedLine | undefined> {
   const lines = taggedLines(note.text.toJSON());
-  return new Map(linesOf(note).map(({ id }, i) => [id, lines[i]]));
+  return new Map(stampedLinesOf(note).map(({ id }, i) => [id, lines[i]]));
 }

@@ -1,7 +1,7 @@
 import { covers, hasSeen, sameStamp, type VersionVector } from '../../notes/stamps/version-vector.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 
 /**
  * Adds back the intermediate line texts that another version took from this draft, which does not normally keep the
@@ -18,9 +18,9 @@ export function withRecalledLines(
   const partedAt = recent.map(({ vector }) => covers(theirs, vector)).lastIndexOf(true);
   const parted = recent[partedAt];
   if (parted === undefined) return draft;
-  const isKept = new Set([...linesOf(draft), ...draft.earlier].map(keyOf));
+  const isKept = new Set([...stampedLinesOf(draft), ...draft.earlier].map(keyOf));
   const later = [...recent.slice(partedAt + 1), draft];
-  const recalled = linesOf(parted).flatMap((line, i, lines): EarlierLine[] => {
+  const recalled = stampedLinesOf(parted).flatMap((line, i, lines): EarlierLine[] => {
     if (isKept.has(keyOf(line))) return [];
     for (const { runs } of later) {
       const heir = runs

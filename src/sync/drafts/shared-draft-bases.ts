@@ -6,7 +6,7 @@
 import { linesOfDelta, type NoteDelta } from '../../notes/stamps/delta.ts';
 import { mergeEarlierLines, type EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { EditRef, LineId, StampedLine } from '../../notes/stamps/lines.ts';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { hasSeen, newestStamp, sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 
@@ -38,7 +38,7 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
   const contested = contestedLines(own, theirs);
   // An uncommitted draft still has its own earlier texts.
   for (const { id, stamp } of own.earlier) if (isShared(stamp)) contested.delete(id);
-  const baseLines = linesOf(base);
+  const baseLines = stampedLinesOf(base);
   const drafted: EarlierLine[] = [];
   /** The texts that were still current after all shared steps. */
   let current: StampedLine[] = [];
@@ -72,7 +72,7 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
 }
 
 function contestedLines(own: StampedNote, theirs: StampedNote): Map<LineId, ContestedLine> {
-  const byId = (side: StampedNote) => new Map(linesOf(side).map((line) => [line.id, line]));
+  const byId = (side: StampedNote) => new Map(stampedLinesOf(side).map((line) => [line.id, line]));
   const [ownLines, theirLines] = [byId(own), byId(theirs)];
   const isNewsTo = ({ vector }: StampedNote, line: StampedLine | undefined): boolean =>
     line === undefined || !hasSeen(vector, line.stamp);

@@ -1,4 +1,4 @@
-import { linesOf } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../notes/stamps/stamped-note.ts';
 import type { VersionAuthor } from '../../text/second-version.ts';
 import type { EditorId } from '../../notes/types.ts';
 import type { ConflictAuthors } from '../session/blended-words.ts';
@@ -18,7 +18,7 @@ export function conflictAuthors(
     const local = Math.min(position, session.text.length);
     const { head } = session.confirmedSelection({ anchor: local, head: local });
     const { number } = version.text.lineAt(Math.min(head, version.text.length));
-    return linesOf(version, number - 1, number)[0]?.edit?.editor ?? self;
+    return stampedLinesOf(version, number - 1, number)[0]?.edit?.editor ?? self;
   };
   return {
     get own() {

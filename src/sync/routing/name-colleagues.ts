@@ -1,6 +1,6 @@
 /** A colleague's change that arrives as a whole version, in a draft or a snapshot, carries no name. Its lines still tell. */
 import { ChangeSet } from '@codemirror/state';
-import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 import type { LaptopParts } from './notes-in-use.ts';
@@ -18,7 +18,7 @@ export function withColleagueNamed(
   const [theirs, own] = warning.sides;
   if (theirs.editor !== null || warning.from === null) return warning;
   const { number } = present.text.lineAt(warning.from);
-  const [line] = linesOf(present, number - 1, number);
+  const [line] = stampedLinesOf(present, number - 1, number);
   if (line === undefined) return warning;
   const edits = [...present.earlier.filter(({ id }) => id === line.id), line].flatMap(({ edit }) => edit ?? []);
   const stamped = edits.findLast(({ editor }) => editor !== parts.self)?.editor;
@@ -32,7 +32,7 @@ function lastLoggedEditor(
   lineId: number,
 ): EditorId | undefined {
   const [committed, version = 0] = [notes.find(note)?.stamped() ?? null, notes.document(note)?.version];
-  const index = committed === null ? -1 : linesOf(committed).findIndex(({ id }) => id === lineId);
+  const index = committed === null ? -1 : stampedLinesOf(committed).findIndex(({ id }) => id === lineId);
   if (committed === null || index < 0) return undefined;
   let { from, to }: TextRange = committed.text.line(index + 1);
   const edits = notes.find(note)?.history(Math.max(0, version - maxSearchedEdits)) ?? [];

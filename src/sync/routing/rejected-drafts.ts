@@ -1,4 +1,4 @@
-import { isCount } from '../session/listed-commands.ts';
+import { isWholeNumber } from '../session/listed-commands.ts';
 import { decodeJson, encodeJson, rejectedKey, type OutboxEntries } from '../session/outbox-records.ts';
 import { covers, type VersionVector } from '../../notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
@@ -22,7 +22,7 @@ export class RejectedDrafts {
 
   restore(entries: OutboxEntries): void {
     for (const [note, vector] of pairsIn(decodeJson(entries.get(rejectedKey)))) {
-      const steps = pairsIn(vector).flatMap(([writer, step]) => (isCount(step) ? [[writer, step] as const] : []));
+      const steps = pairsIn(vector).flatMap(([writer, step]) => (isWholeNumber(step) ? [[writer, step] as const] : []));
       this.#vectors.set(note, new Map(steps));
     }
   }

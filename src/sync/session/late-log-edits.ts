@@ -5,7 +5,7 @@ import type { Edit } from '../../notes/text/rebase.ts';
 import { diffText } from '../../text/text-diff.ts';
 import type { AcceptedEdit, EditorId } from '../../notes/types.ts';
 import { LateEdits } from './late-edits.ts';
-import { isCount, isRecord } from './listed-commands.ts';
+import { isWholeNumber, isRecord } from './listed-commands.ts';
 import type { PendingCommands } from './pending-commands.ts';
 
 type LogPosition = Pick<PendingCommands, 'version' | 'lastSequence'>;
@@ -30,7 +30,7 @@ export class LateLogEdits {
     if (!isRecord(saved) || !isRecord(saved['late']) || !isRecord(saved['lateBase'])) return null;
     const { baseVersion, missedVersion, changes: json, continues, closeness } = saved['late'];
     const { version, text } = saved['lateBase'];
-    if (!isCount(version) || version !== baseVersion || !isCount(missedVersion) || typeof text !== 'string')
+    if (!isWholeNumber(version) || version !== baseVersion || !isWholeNumber(missedVersion) || typeof text !== 'string')
       return null;
     const changes = parseChanges(json, text.length);
     if (changes === null) return null;

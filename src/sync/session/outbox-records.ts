@@ -13,7 +13,7 @@
  */
 import { replayRecords } from '../drafts/saved-draft.ts';
 import type { NoteId } from '../../notes/types.ts';
-import { isCount, isRecord } from './listed-commands.ts';
+import { isWholeNumber, isRecord } from './listed-commands.ts';
 
 export type OutboxEntries = ReadonlyMap<string, Uint8Array>;
 
@@ -55,7 +55,7 @@ export function savedSession(entries: OutboxEntries, note: NoteId): unknown {
   const late = 'late' in saved && { lateBase: decodeJson(entries.get(lateKey(note))) };
   if (!isRecord(draft)) return { ...saved, ...late, base };
   const [first, count] = Array.isArray(records) ? (records as unknown[]) : [];
-  if (!isCount(first) || !isCount(count) || count > entries.size) return 'damaged';
+  if (!isWholeNumber(first) || !isWholeNumber(count) || count > entries.size) return 'damaged';
   const version = replayRecords(Array.from({ length: count }, (_, i) => entries.get(draftKey(note, first + i))));
   return version === null ? 'damaged' : { ...saved, ...late, draft: { ...draft, version } };
 }

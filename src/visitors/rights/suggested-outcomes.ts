@@ -10,7 +10,7 @@ import { acceptIncrementally, commentFreeNoteOf } from '../../markdown/review/ac
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { insertionOf } from '../../text/suggested-insertions.ts';
+import { suggestedInsertionOf } from '../../text/suggested-insertions.ts';
 import {
   differingWords,
   mayHaveSuggestions,
@@ -62,7 +62,7 @@ function* outcomesOf(
   for (const suggestion of added) {
     const { before, after, changes } = suggestion;
     // An insertion also applies without its neighbours.
-    for (const { text } of insertionOf(before, after)?.parts ?? []) outcomes.push(outcomeOf('', text.trim()));
+    for (const { text } of suggestedInsertionOf(before, after)?.parts ?? []) outcomes.push(outcomeOf('', text.trim()));
     if (changes.length > 0) yield* compare([], [suggestion]);
     // An outdated suggestion applies again if its passage is restored, and its new words may also apply without it.
     else outcomes.push(outcomeOf(before, after), outcomeOf('', after.slice(differingWords(suggestion).from)));

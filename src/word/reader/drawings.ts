@@ -8,7 +8,7 @@ import {
   isRotatedInSpace,
   isTallShape,
   isTrue,
-  styleOf,
+  cssPropertyOf,
   transformOf,
   turnOfShape,
 } from './shape-properties.ts';
@@ -91,9 +91,9 @@ type Bounds = Readonly<Record<'left' | 'top' | 'width' | 'height', number>>;
 /** Returns a shape's place in its group, or null if it is rotated or unknown. */
 function boundsOf(shape: WordElement): Bounds | null {
   const transform = transformOf(shape);
-  const { x = styleOf(shape, 'left') ?? 0, y = styleOf(shape, 'top') ?? 0 } =
+  const { x = cssPropertyOf(shape, 'left') ?? 0, y = cssPropertyOf(shape, 'top') ?? 0 } =
     childAt(transform, 'off')?.attributes ?? {};
-  const { cx = styleOf(shape, 'width'), cy = styleOf(shape, 'height') } = childAt(transform, 'ext')?.attributes ?? {};
+  const { cx = cssPropertyOf(shape, 'width'), cy = cssPropertyOf(shape, 'height') } = childAt(transform, 'ext')?.attributes ?? {};
   const bounds = { left: Number(x), top: Number(y), width: Number(cx), height: Number(cy) };
   const isRotated = turnOfShape(shape).degrees % 180 !== 0;
   return isRotated || Object.values(bounds).some(Number.isNaN) ? null : bounds;
@@ -113,5 +113,5 @@ function hasOwnOutline(element: WordElement): boolean {
 function isHidden(element: WordElement): boolean {
   const properties = childAt(element, 'docPr') ?? childAt(element, 'nvPicPr', 'cNvPr') ?? childAt(element, 'cNvPr');
   const { hidden } = properties?.attributes ?? {};
-  return isTrue(hidden) || styleOf(element, 'visibility') === 'hidden';
+  return isTrue(hidden) || cssPropertyOf(element, 'visibility') === 'hidden';
 }

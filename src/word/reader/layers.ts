@@ -3,7 +3,7 @@
  * counts as covering everything beneath it on its page.
  */
 import { drawingParts, isOpaquePart, shownChildren } from './drawings.ts';
-import { styleOf } from './shape-properties.ts';
+import { cssPropertyOf } from './shape-properties.ts';
 import { childAt, findAll, isOn, type WordElement } from './xml.ts';
 
 interface PlacedDrawing {
@@ -85,10 +85,10 @@ function placementOf(drawing: WordElement): Pick<PlacedDrawing, 'layer' | 'isWra
       isWrapped: anchor.children.some(({ name }) => /^wrap(?!None)/.test(name)),
     };
   }
-  const shape = drawing.children.find((child) => styleOf(child, 'position') === 'absolute');
+  const shape = drawing.children.find((child) => cssPropertyOf(child, 'position') === 'absolute');
   if (shape === undefined) return { layer: 0, isWrapped: false };
   return {
-    layer: Number(styleOf(shape, 'z-index')) || 1,
+    layer: Number(cssPropertyOf(shape, 'z-index')) || 1,
     isWrapped: (childAt(shape, 'wrap')?.attributes.type ?? 'none') !== 'none',
   };
 }

@@ -4,7 +4,7 @@ import type { PictureCrop } from '../pending-pictures.ts';
 import { childAt, type WordElement } from './xml.ts';
 
 /** Reads a property from the CSS of a VML shape. */
-export const styleOf = ({ attributes: { style } }: WordElement, property: string): string | undefined =>
+export const cssPropertyOf = ({ attributes: { style } }: WordElement, property: string): string | undefined =>
   style && new RegExp(`(?:^|;) *${property}: *([^;]*)`).exec(style)?.[1];
 
 export const transformOf = (shape: WordElement): WordElement | undefined =>
@@ -22,7 +22,7 @@ export function turnOfShape(shape: WordElement): Turn {
   const transform = transformOf(shape)?.attributes;
   if (transform !== undefined)
     return inSequence(flip(isTrue(transform.flipH), isTrue(transform.flipV)), rotation(Number(transform.rot) / 60_000));
-  const [angle = '', axes = ''] = [styleOf(shape, 'rotation'), styleOf(shape, 'flip')];
+  const [angle = '', axes = ''] = [cssPropertyOf(shape, 'rotation'), cssPropertyOf(shape, 'flip')];
   const degrees = Number.parseFloat(angle) / (angle.includes('f') ? 65_536 : 1);
   return inSequence(rotation(degrees), flip(axes.includes('x'), axes.includes('y')));
 }

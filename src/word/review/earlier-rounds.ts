@@ -4,10 +4,10 @@
  */
 import { shortHash } from '../fingerprints.ts';
 import type { WordDocument } from '../reader/document.ts';
-import { editOf, editorOf, fileSegmentsOf, fileTextOf, typedTextOf } from './file-text.ts';
+import { fileEditOf, editorOf, fileSegmentsOf, fileTextOf, typedTextOf } from './file-text.ts';
 import type { FileSegment, FileText, FileEdit, TrackedChange } from './file-text.ts';
 import { isAuthoredBy, type KnownThread, type KnownThreads } from './known-threads.ts';
-import { contextOf } from './quotes.ts';
+import { changeContextOf } from './quotes.ts';
 
 interface Recognition {
   readonly part: FileEdit;
@@ -59,7 +59,7 @@ export class EarlierRounds {
   #claimPart(change: TrackedChange): Recognition | null {
     if (!this.#known.hasAuthor(change.by)) return null;
     for (const part of partsOf(change)) {
-      const similar = this.#known.decidedLike(part, contextOf(part.origin, this.#original));
+      const similar = this.#known.decidedLike(part, changeContextOf(part.origin, this.#original));
       const found = this.#claim(change, part, [...this.#threadsWithId(part), ...similar]);
       if (found !== null) return found;
     }
@@ -92,7 +92,7 @@ export class EarlierRounds {
 
   /** Derives a change's thread ID. Notes store these IDs, so the algorithm must never change. */
   #idOf({ by, origin, segments }: FileEdit, occurrence: number): string {
-    const words = contextOf(origin, this.#original).join(typedTextOf(segments));
+    const words = changeContextOf(origin, this.#original).join(typedTextOf(segments));
     return shortHash([by.author, by.minute, words, occurrence].join(' '));
   }
 }
@@ -108,7 +108,7 @@ function partsOf(change: FileEdit): FileEdit[] {
     ...cuts.flatMap((cut) => [segments.slice(0, cut), segments.slice(cut)]),
   ];
   const shorter = parts.filter(({ length }) => length < segments.length).sort((a, b) => b.length - a.length);
-  return [change, ...shorter.flatMap((part) => editOf(part) ?? [])];
+  return [change, ...shorter.flatMap((part) => fileEditOf(part) ?? [])];
 }
 
 /**

@@ -17,7 +17,7 @@ interface ExcerptExtent extends TextRange {
   readonly prefix: string;
 }
 
-export function excerptAround(note: NoteText, edit: Splice): NoteExcerpt {
+export function noteExcerptAround(note: NoteText, edit: Splice): NoteExcerpt {
   const { source, parsed } = note;
   const [first, last] = [blocksAt(parsed.tree, edit.from), blocksAt(parsed.tree, edit.to)];
   const { from, to, prefix } =

@@ -103,7 +103,7 @@ export function fileTextOf(segments: readonly FileSegment[]): FileText {
 }
 
 /** Returns the edit from the first to the last tracked segment, or null if there is none. */
-export function editOf(all: readonly FileSegment[]): FileEdit | null {
+export function fileEditOf(all: readonly FileSegment[]): FileEdit | null {
   const segments = all.slice(all.findIndex(editorOf), all.findLastIndex(editorOf) + 1);
   const by = segments[0] && editorOf(segments[0]);
   return by === undefined ? null : { by, segments, origin: originOf(segments) };

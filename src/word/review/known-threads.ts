@@ -11,7 +11,7 @@ import { segmentText, type FileEdit, type TrackedChange } from './file-text.ts';
 import { NoteText } from './note-text.ts';
 import { withoutSpaces } from '../plain-text.ts';
 import type { AttributedText } from './quotes.ts';
-import { nameOf, utcTimeOf } from './signatures.ts';
+import { authorNameOf, utcTimeOf } from './signatures.ts';
 
 export type KnownThread = { readonly id: string; readonly comments: readonly NoteComment[] } & (
   | { readonly state: 'open'; readonly thread: CommentThread }
@@ -70,7 +70,7 @@ export class KnownThreads {
   }
 
   hasAuthor(by: Attribution): boolean {
-    return this.#authors.has(nameOf(by));
+    return this.#authors.has(authorNameOf(by));
   }
 
   /** Returns the passages of the open suggestions, in the note's source without comments. */
@@ -184,7 +184,7 @@ function replaces({ before, after }: DecidedWording, deleted: string, inserted: 
  * invent an author for it.
  */
 export const isAuthoredBy = (own: NoteComment | undefined, by: Attribution): boolean =>
-  own?.signature === null || own?.signature.name === nameOf(by);
+  own?.signature === null || own?.signature.name === authorNameOf(by);
 
 const isSameMinute = (own: NoteComment | undefined, by: Attribution): boolean =>
   own?.signature?.time.replace(/..Z$/, '00Z') === utcTimeOf(by);

@@ -7,10 +7,10 @@ import type { Splice } from '../../notes/text/splices.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { lineMarksAt } from '../../markdown/typing/line-marks.ts';
 import { contains, subtractRanges } from '../../markdown/typing/nodes.ts';
-import { adjoiningPairsAt, marksOf, pairsAround, textOf } from '../../markdown/typing/pairs.ts';
+import { adjoiningPairsAt, marksOf, pairsAround, innerRangeOf } from '../../markdown/typing/pairs.ts';
 import { Rewrite } from '../../markdown/typing/rewrite.ts';
 import type { TextRange } from '../../notes/text/text-range.ts';
-import { excerptAround } from './excerpts.ts';
+import { noteExcerptAround } from './excerpts.ts';
 import { replacementOf, segmentText, type FileText, type TrackedChange } from './file-text.ts';
 import { linePrefixFor, splitIntoLines, writeFragment, writeLines, type NewLine } from './new-text.ts';
 import { NoteText, rowNodes } from './note-text.ts';
@@ -120,7 +120,7 @@ export class MarkdownEdits {
     const isInCell = isRow(this.#note.characters[range.from - 1]?.block);
     const insert = isLiteral ? runs.map(toPlainText).join('') : writeFragment(own, this.#pictures, isInCell) + newLines;
 
-    const excerpt = excerptAround(this.#note, { ...target, insert });
+    const excerpt = noteExcerptAround(this.#note, { ...target, insert });
     const state = headlessEditor(excerpt.source);
     const local = { from: target.from - excerpt.from, to: target.to - excerpt.from };
     const rewrite = new Rewrite(
@@ -161,8 +161,8 @@ export class MarkdownEdits {
     // The file does not show every pair of the note as formatting: a link to another note is plain text, for example.
     for (const pair of pairsAround(this.#state, at).reverse()) {
       if (pair.kind !== 'unit' && shared(neighbour) > 0) break;
-      if (at === textOf(pair).from) at = pair.from;
-      else if (at === textOf(pair).to) at = pair.to;
+      if (at === innerRangeOf(pair).from) at = pair.from;
+      else if (at === innerRangeOf(pair).to) at = pair.to;
     }
     return { target: { from: at, to: at }, neighbour };
   }
@@ -188,7 +188,7 @@ export class MarkdownEdits {
    */
   #isFaithful(edit: Splice, change: TrackedChange): boolean {
     const shownLength = (source: string): number => withoutSpaces(new NoteText(source).text).length;
-    const excerpt = excerptAround(this.#note, edit);
+    const excerpt = noteExcerptAround(this.#note, edit);
     let growth = -withoutSpaces(this.#file.text.slice(change.from, change.to)).length;
     for (const segment of replacementOf(change)) {
       const footnote = segment.type === 'run' && segment.run.type === 'footnote' ? segment.run.text : null;

@@ -7,7 +7,7 @@ import type { Splice } from '../../notes/text/splices.ts';
 import { changeAt, readRewording, writeRewording } from '../../text/suggestions.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { passageIn, nearestTextPosition } from '../../markdown/typing/passages.ts';
-import { excerptAround } from './excerpts.ts';
+import { noteExcerptAround } from './excerpts.ts';
 import type { NoteText } from './note-text.ts';
 import { addsOnlyComments } from './review-edit.ts';
 
@@ -109,7 +109,7 @@ export class ReviewPassages {
   #takesThread({ from, to }: TextRange): boolean {
     const passage = this.#note.source.slice(from, to);
     const marks = threadSplices(from, passage, sample.thread, writeComment(sample, 'A'));
-    const excerpt = excerptAround(this.#note, { from, to, insert: marks.map(({ insert }) => insert).join(passage) });
+    const excerpt = noteExcerptAround(this.#note, { from, to, insert: marks.map(({ insert }) => insert).join(passage) });
     return runToCompletion(addsOnlyComments(excerpt.source, excerpt.edited, marks));
   }
 }

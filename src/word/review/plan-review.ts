@@ -23,9 +23,9 @@ import { isDecided, isSameComment, KnownThreads, type KnownThread } from './know
 import { MarkdownEdits } from './markdown-edits.ts';
 import { NoteText } from './note-text.ts';
 import { ReviewPassages } from './passages.ts';
-import { contextOf, quoteAmendments, quoteChange, quoteText, type AttributedText } from './quotes.ts';
+import { changeContextOf, quoteAmendments, quoteChange, quoteText, type AttributedText } from './quotes.ts';
 import { addsOnlyComments, applySplices } from './review-edit.ts';
-import { nameOf, signatureTime, utcTimeOf } from './signatures.ts';
+import { authorNameOf, signatureTime, utcTimeOf } from './signatures.ts';
 import { threadMarks, type NewThread } from './thread-marks.ts';
 import { untrackedEdits } from './untracked-edits.ts';
 
@@ -163,8 +163,8 @@ class ReviewPlanner {
     const { text, accepted } = this.#file;
     const inserted = replacementOf(change).map(segmentText).join('');
     const { acceptedFrom } = change;
-    const alone = contextOf(change, text).join(inserted);
-    const withOthers = contextOf({ from: acceptedFrom, to: acceptedFrom + inserted.length }, accepted).join(inserted);
+    const alone = changeContextOf(change, text).join(inserted);
+    const withOthers = changeContextOf({ from: acceptedFrom, to: acceptedFrom + inserted.length }, accepted).join(inserted);
     const { from, to } = this.#alignment.nearest(change);
     const isNear = (result: string): boolean =>
       this.#note.text.slice(Math.max(0, from - result.length), to + result.length).includes(result);
@@ -280,7 +280,7 @@ class ReviewPlanner {
   #signed(thread: string, comments: readonly AttributedText[]): string {
     const marks = comments.map((comment) => {
       const time = utcTimeOf(comment) ?? signatureTime(this.#savedAt);
-      return writeComment({ name: nameOf(comment), time, thread }, comment.text);
+      return writeComment({ name: authorNameOf(comment), time, thread }, comment.text);
     });
     return marks.join('');
   }

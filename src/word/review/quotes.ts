@@ -12,7 +12,7 @@ export interface AttributedText extends Attribution {
 }
 
 /** Returns the text of the same line on both sides of a change, a few words each. */
-export function contextOf({ from, to }: TextRange, text: string): [before: string, after: string] {
+export function changeContextOf({ from, to }: TextRange, text: string): [before: string, after: string] {
   const [before = ''] = /(?<![\p{LC}\p{N}])[^\n]{0,24}$/u.exec(text.slice(Math.max(0, from - 60), from)) ?? [];
   const [after = ''] = /^[^\n]{0,24}(?![\p{LC}\p{N}])/u.exec(text.slice(to, to + 60)) ?? [];
   return [before.trimStart(), after.trimEnd()];
@@ -24,7 +24,7 @@ export const quoteText = (text: string): string => `“${toReadableText(text).tr
 
 export function quoteChange(change: TrackedChange, text: string, pictures: PictureUrls): string {
   const { segments, role, newRole } = change;
-  const [before, after] = contextOf(change, text);
+  const [before, after] = changeContextOf(change, text);
   const original = segments.filter(({ inserted }) => inserted === undefined);
   const sides = newRole
     ? [role, newRole].map(linePrefixFor)

@@ -7,7 +7,7 @@ import { ComparedDetails } from './details.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';
 import { objectPlaceholder, withoutSpaces } from '../plain-text.ts';
-import { contextOf, toReadableText } from './quotes.ts';
+import { changeContextOf, toReadableText } from './quotes.ts';
 
 const maxDifferences = 200;
 const maxQuoteLength = 2_000;
@@ -29,7 +29,7 @@ export function untrackedEdits(
     isEdit(inNote.slice(fromA, toA), inFile.slice(fromB, toB)),
   );
   const differences = all.slice(0, maxDifferences).map(({ fromA, toA, fromB, toB }): UntrackedDifference => {
-    const [prefix, suffix] = contextOf({ from: fromA, to: toA }, inNote);
+    const [prefix, suffix] = changeContextOf({ from: fromA, to: toA }, inNote);
     return {
       prefix: shortened(details.spellOut(prefix, 'note')),
       note: shortened(details.spellOut(inNote.slice(fromA, toA), 'note')),

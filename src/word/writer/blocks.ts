@@ -14,10 +14,10 @@ import { VisibleText } from '../../markdown/visible-text.ts';
 import type { TextContext } from './inline-text.ts';
 import { deepestLevel, type ListNumbering } from './lists.ts';
 import type { NoteScope } from './note-scope.ts';
-import { childrenOf } from './pieces.ts';
+import { paragraphChildrenOf } from './pieces.ts';
 import { tab, textRuns, type RunFormat } from './runs.ts';
 import { calloutColours, colours, hairline, indentTwips, shadingOf, styleIds, textWidthTwips } from './styles.ts';
-import { tableOf } from './tables.ts';
+import { wordTableOf } from './tables.ts';
 import { piecesOf } from './tracked-changes.ts';
 
 export function noteToBlocks(scope: NoteScope): (Paragraph | Table)[] {
@@ -180,7 +180,7 @@ class BlockWriter {
       case 'SetextHeading2':
         return this.#addText(node, { style: styleIds.heading(nodeKinds[name].level) });
       case 'TableCell':
-        return; // `tableOf` visits the cells
+        return; // `wordTableOf` visits the cells
       default:
         name satisfies never;
     }
@@ -217,7 +217,7 @@ class BlockWriter {
   #table(node: SyntaxNode): void {
     const { blocks, indent } = this.#around;
     const place = { direction: this.#directionOf(node), indent };
-    const table = tableOf(node, this.#scope, place, (cell, { isHead, roomTwips, options }) => {
+    const table = wordTableOf(node, this.#scope, place, (cell, { isHead, roomTwips, options }) => {
       const direction = this.#directionOf(cell, place.direction);
       const setting = { direction, roomTwips, format: isHead ? { bold: true } : {} };
       const children = this.#contentOf(cell, setting);
@@ -249,7 +249,7 @@ class BlockWriter {
   }
 
   #contentOf(node: SyntaxNode, setting: TextContext): ParagraphChild[] {
-    return childrenOf(piecesOf(node, this.#scope, this.#shown, setting), setting.direction, this.#scope);
+    return paragraphChildrenOf(piecesOf(node, this.#scope, this.#shown, setting), setting.direction, this.#scope);
   }
 
   #add(direction: Direction, children: readonly ParagraphChild[], options: IParagraphOptions = {}): void {

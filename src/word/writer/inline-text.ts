@@ -17,7 +17,7 @@ import { equationOf } from './equations/equation.ts';
 import type { OfficeMath } from './equations/omml.ts';
 import type { NoteScope } from './note-scope.ts';
 import { ParagraphContent } from './paragraph-content.ts';
-import { childrenOf, type ParagraphPiece } from './pieces.ts';
+import { paragraphChildrenOf, type ParagraphPiece } from './pieces.ts';
 import { textRuns, xmlText, type HyperlinkTarget, type RunFormat } from './runs.ts';
 import { colours, shadingOf, styleIds, textWidthTwips } from './styles.ts';
 
@@ -236,7 +236,7 @@ export class InlineWriter {
     const direction = directionOf(this.#shown.textOf(range)) ?? this.#setting.direction;
     const writer = new InlineWriter(this.#scope, this.#shown, { direction, format: {}, roomTwips: textWidthTwips });
     const pieces = writer.write(node, range).flat();
-    const children = [...textRuns(' ', {}, direction), ...childrenOf(pieces, direction, this.#scope)];
+    const children = [...textRuns(' ', {}, direction), ...paragraphChildrenOf(pieces, direction, this.#scope)];
     footnotes.fill(number, [new Paragraph({ style: styleIds.footnote, bidirectional: direction === 'rtl', children })]);
     this.#footnoteNumber(number, node);
     return null;

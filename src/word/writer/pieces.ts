@@ -18,7 +18,7 @@ export type ParagraphPiece = PieceContent & {
   readonly change?: { readonly type: 'ins' | 'del'; readonly signature: CommentSignature | null };
 };
 
-export function childrenOf(
+export function paragraphChildrenOf(
   pieces: readonly ParagraphPiece[],
   direction: Direction,
   { annotations, size }: NoteScope,

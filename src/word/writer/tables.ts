@@ -23,7 +23,7 @@ export interface CellContext {
 }
 
 /** The table spans the text width, and repeats its header on each page. */
-export function tableOf(
+export function wordTableOf(
   table: SyntaxNode,
   { note, size }: NoteScope,
   { direction, indent }: TablePlacement,

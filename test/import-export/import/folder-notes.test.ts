@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FolderNotes } from '../../../src/import-export/import/folder-notes.ts';
 import { openSource } from '../../../src/import-export/import/sources/open-source.ts';
-import { referencesIn } from '../../../src/import-export/shared/references.ts';
+import { fileReferencesIn } from '../../../src/import-export/shared/references.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
 import { ApiError } from '../../../src/rpc/errors.ts';
@@ -344,7 +344,7 @@ describe('An imported folder', () => {
     'is scanned quickly with a megabyte of %s',
     (part) => {
       const before = process.cpuUsage();
-      expect([...referencesIn(part.repeat(1_000_000 / part.length))]).toEqual([]);
+      expect([...fileReferencesIn(part.repeat(1_000_000 / part.length))]).toEqual([]);
       // Quadratic work would take minutes.
       expect(process.cpuUsage(before).user).toBeLessThan(5_000_000);
     },

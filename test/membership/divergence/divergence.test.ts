@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { MemberStatus, Notice } from '../../../src/api/contract.ts';
 import { Divergence } from '../../../src/membership/divergence/divergence.ts';
 import type { DigestCommand } from '../../../src/replica/raft/command-codec.ts';
-import { restoreState } from '../../../src/replica/disk/restore-state.ts';
+import { restoreStoredState } from '../../../src/replica/disk/restore-state.ts';
 import { decodeSnapshotMetadata } from '../../../src/consensus/snapshot-format.ts';
 import { Hasher } from '../../../src/notes/encoding/hash128.ts';
 import { DigestCapture } from '../../../src/notes/state/state-digest.ts';
@@ -163,7 +163,7 @@ async function falsifySnapshot(member: MemberProcess, note: string): Promise<voi
   const { store } = await openSnapshotStore(join(member.dataDirectory, 'snapshots'));
   const newest = store.newest!;
   const { index } = decodeSnapshotMetadata(newest.metadata);
-  const state = await restoreState(systemClock, store, newest);
+  const state = await restoreStoredState(systemClock, store, newest);
   expect(
     state.apply({ type: 'rename-note', note, title: 'Wrong', sequence: 1 }, { index, member: 'x' }).outcome.type,
   ).toBe('applied');

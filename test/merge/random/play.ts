@@ -3,7 +3,7 @@ import { ChangeSet } from '@codemirror/state';
 import { mergeNotes, type MergeContext } from '../../../src/merge/merge-notes.ts';
 import { vectorAfter, logWriter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
-import { linesOf, newNote, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, newNote, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { editsOf, mechanicalEdits, type EditKind } from './edit-kinds.ts';
@@ -146,5 +146,5 @@ export function committed(note: StampedNote): StampedNote {
 }
 
 function contentOf(note: StampedNote): string {
-  return JSON.stringify(linesOf(note).map(({ id, text }) => [id, text]));
+  return JSON.stringify(stampedLinesOf(note).map(({ id, text }) => [id, text]));
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { mergeChecked } from '../../../src/merge/gate/gate.ts';
 import { mergeNotes } from '../../../src/merge/merge-notes.ts';
-import { fromLines, linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { fromLines, stampedLinesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { brokenMerger, type Damage } from '../broken-merger.ts';
 import { Judge } from './judge.ts';
@@ -56,7 +56,7 @@ it.each<[string, (text: string) => string | null]>([
 it('a failing story shrinks to the steps needed to reproduce it', () => {
   const dropsTickedTasks: typeof mergeNotes = (theirs, own, context) => {
     const merged = mergeNotes(theirs, own, context);
-    const lines = linesOf(merged.note).filter(({ text }) => !text.includes('[x]'));
+    const lines = stampedLinesOf(merged.note).filter(({ text }) => !text.includes('[x]'));
     return { ...merged, note: { ...merged.note, ...fromLines(lines, context.nextStamp()) } };
   };
   const isLost = (story: ReturnType<typeof storyOf>): boolean => fails(play(story, dropsTickedTasks));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { covers, logWriter, maxWriters } from '../../../src/notes/stamps/version-vector.ts';
 import { changeBetween } from '../../../src/notes/stamps/difference.ts';
 import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
-import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { restamp, retitle } from '../../../src/notes/stamps/steps.ts';
 import { Random } from '../support/random.ts';
@@ -10,7 +10,7 @@ import { Laptop, laptops, noteWith } from '../support/stamps.ts';
 
 const textOf = (note: StampedNote): string => note.text.toString();
 const sortedLines = (note: StampedNote): string[] => note.text.toJSON().sort();
-const idOf = (note: StampedNote, text: string): number => linesOf(note).find((line) => line.text === text)!.id;
+const idOf = (note: StampedNote, text: string): number => stampedLinesOf(note).find((line) => line.text === text)!.id;
 
 describe('an edit', () => {
   it("preserves a line's ID if someone types before it and presses Enter", () => {
@@ -36,7 +36,7 @@ describe('an edit', () => {
       { from: 0, insert: 'c\n' },
       name,
     );
-    expect(new Set(linesOf(twice).map(({ id }) => id)).size).toBe(4);
+    expect(new Set(stampedLinesOf(twice).map(({ id }) => id)).size).toBe(4);
   });
 
   it('produces the same lines in the log as in a draft', () => {
@@ -52,7 +52,7 @@ describe('an edit', () => {
       const name = { editor: 'ana', sequence, atMs: 0 };
       [committed, draft] = [log.edit(committed, changes, name), ana.edit(draft, changes, name)];
       const plain = (note: StampedNote): string =>
-        linesOf(note)
+        stampedLinesOf(note)
           .map(({ id, stamp, edit }) => `${id} ${stamp.step} ${edit?.sequence}`)
           .join();
       expect(plain(committed)).toBe(plain(draft));
@@ -64,7 +64,7 @@ describe('an edit', () => {
     const random = new Random(1);
     let note = noteWith('first');
     for (let i = 0; i < 1_500; i += 1) {
-      const before = i % 70 === 0 ? linesOf(note) : null;
+      const before = i % 70 === 0 ? stampedLinesOf(note) : null;
       const first = 1 + random.below(note.text.lines);
       const last = Math.min(note.text.lines, first + (i % 490 === 0 ? 300 : 0));
       note = ana.edit(note, {
@@ -73,7 +73,7 @@ describe('an edit', () => {
         insert: `\n${'xyz'[i % 3]!.repeat(9)}${i}!`,
       });
       if (before === null) continue;
-      const after = linesOf(note);
+      const after = stampedLinesOf(note);
       expect([...after.slice(0, first), ...after.slice(first + 1)]).toEqual([
         ...before.slice(0, first),
         ...before.slice(last),
@@ -95,7 +95,7 @@ describe('a merge', () => {
   it('leaves an empty line if each side deletes the line that the other kept', () => {
     const { ana, bo } = laptops();
     const base = noteWith('a\nb');
-    expect(linesOf(ana.merge(ana.edit(base, { from: 0, to: 2 }), bo.edit(base, { from: 1, to: 3 })))).toMatchObject([
+    expect(stampedLinesOf(ana.merge(ana.edit(base, { from: 0, to: 2 }), bo.edit(base, { from: 1, to: 3 })))).toMatchObject([
       { text: '' },
     ]);
   });
@@ -154,7 +154,7 @@ describe('a merge', () => {
     const base = noteWith('List\n');
     const merged = chen.merge(ana.append(base, 'milk'), bo.append(base, 'eggs'));
     expect(
-      linesOf(merged, 1)
+      stampedLinesOf(merged, 1)
         .map(({ text, stamp }) => `${text} ${stamp.writer}`)
         .sort(),
     ).toEqual(['eggs bo', 'milk ana']);
@@ -216,7 +216,7 @@ it('a draft round-trips through its encoding, and corrupt bytes give null or a u
     ...note,
     vector: [...note.vector],
     text: null,
-    runs: linesOf(note),
+    runs: stampedLinesOf(note),
   });
   expect(plain(decodeDraft(bytes)!)).toEqual(plain(draft));
   for (let at = 0; at < bytes.length; at += 1) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
-import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import type { LinksCommand } from '../../../src/notes/state/link-update.ts';
 import { linkOwners } from '../../../src/text/link-owners.ts';
 import type { Command } from '../../../src/notes/types.ts';
@@ -41,7 +41,7 @@ it("a link update does not affect the note's last change, authors or version cou
   const facts = (): unknown[] => [
     log.summary(note)!.changedIndex,
     log.summary(note)!.changedBy,
-    linesOf(log.committed).map(({ edit }) => edit),
+    stampedLinesOf(log.committed).map(({ edit }) => edit),
     Array.from(walkRevisions(log.find(note)!.past()), ({ revision, before }) => [revision.authors, before.toString()]),
     log.find(otherNote)?.titles ?? [],
   ];

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { covers } from '../../../src/notes/stamps/version-vector.ts';
-import { linesOf, newNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, newNote } from '../../../src/notes/stamps/stamped-note.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { retitle } from '../../../src/notes/stamps/steps.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
@@ -17,7 +17,7 @@ import { appending, laptops } from '../support/stamps.ts';
 const usualLimits = { ...limits };
 afterEach(() => void Object.assign(limits, usualLimits));
 
-const authorsOf = (version: StampedNote): unknown[] => linesOf(version).map(({ edit }) => edit?.editor);
+const authorsOf = (version: StampedNote): unknown[] => stampedLinesOf(version).map(({ edit }) => edit?.editor);
 const minutes = 60_000;
 
 function versionsOf(log: StampedLog): { text: string; authors: string[]; atMs: number }[] {

@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { linesOf, stampWhole } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, stampWhole } from '../../../src/notes/stamps/stamped-note.ts';
 import { packedStamps, stampBytes, unpackStamps } from '../../../src/notes/state/note-stamps.ts';
 
 const text = Text.of(['tent', 'rope']);
@@ -11,7 +11,7 @@ const bytes = stampBytes(stamped, editors);
 it.each(['own', 'outside'] as const)('stamps round-trip through a snapshot whose origin is "%s"', (origin) => {
   const packed = packedStamps(bytes, text, editors, origin);
   expect(packed.vector).toEqual(stamped.vector);
-  expect(linesOf(unpackStamps(packed, 'Plan', text, editors))).toEqual(linesOf(stamped));
+  expect(stampedLinesOf(unpackStamps(packed, 'Plan', text, editors))).toEqual(stampedLinesOf(stamped));
 });
 
 it('stamps in an external snapshot are rejected if they do not match the text', () => {

@@ -15,7 +15,7 @@ import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { frameAt, editableRangesOf } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import { pairsAround, pairsAt, innerRangeOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
@@ -90,7 +90,7 @@ function isException(state: EditorState, key: string, clipboard: string): boolea
   const { heading, textFrom } = lineMarksAt(state, from);
   if (heading.startsWith('[') && from < textFrom) return true;
   if (frame?.name === 'FencedCode' && from <= frame.first.to) return true;
-  if (pairs.some((pair) => !contains(textOf(pair), { from, to: from }))) return true;
+  if (pairs.some((pair) => !contains(innerRangeOf(pair), { from, to: from }))) return true;
   const isInDefinition = nodeAround(state, from, -1, ['LinkReference']) !== null;
   // Code and definitions show pasted asterisks, and pasted lines go after a formula, image or note link.
   const isLiteral =
@@ -140,7 +140,7 @@ function lettersOf(state: EditorState): Letter[] {
     const letter = { text, ...shown.sourceOf(index, index + 1) };
     const pair = pairs.filter((each) => contains(each, letter)).at(-1);
     // An inline footnote's brackets are marks, even though they are visible. A symbol counts as one character.
-    if (pair?.open === '^[' && !contains(textOf(pair), letter)) return [];
+    if (pair?.open === '^[' && !contains(innerRangeOf(pair), letter)) return [];
     if (pair?.kind !== 'symbol') return letter;
     return shown.positionOf(pair.from) === index ? { text, from: pair.from, to: pair.to } : [];
   });

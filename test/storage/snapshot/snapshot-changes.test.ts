@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { applyChanges, changesSince } from '../../../src/storage/snapshot/snapshot-changes.ts';
+import { applySnapshotChanges, changesSince } from '../../../src/storage/snapshot/snapshot-changes.ts';
 
 const noise = (seed: string, outputLength: number): Buffer =>
   createHash('shake256', { outputLength }).update(seed).digest();
@@ -25,15 +25,15 @@ it.each([
   ['replacing everything', noise('other', 50_000), 51_000],
 ])('the changes for %s give the later snapshot, and are small', (_what, later, maxBytes) => {
   const changes = changesTo(later);
-  expect(applyChanges(base, changes, Infinity)?.equals(later)).toBe(true);
+  expect(applySnapshotChanges(base, changes, Infinity)?.equals(later)).toBe(true);
   expect(changes.length).toBeLessThanOrEqual(maxBytes);
 });
 
 it('changes are rejected if they are cut short, need a longer base, or give too much', () => {
   const changes = changesTo(Buffer.concat([base, noise('end', 100)]));
-  expect(applyChanges(base, changes.subarray(0, -1), Infinity)).toBeNull();
-  expect(applyChanges(base.subarray(0, 1_000), changes, Infinity)).toBeNull();
-  expect(applyChanges(base, changes, base.length)).toBeNull();
+  expect(applySnapshotChanges(base, changes.subarray(0, -1), Infinity)).toBeNull();
+  expect(applySnapshotChanges(base.subarray(0, 1_000), changes, Infinity)).toBeNull();
+  expect(applySnapshotChanges(base, changes, base.length)).toBeNull();
 });
 
 it('millions of tiny steps, which compress to almost nothing, do not exhaust the heap', () => {
@@ -56,6 +56,6 @@ it('any mix of repeated, moved and new pieces is reproduced', () => {
       Buffer,
     ];
     const changes = Buffer.concat([...changesSince(earlier, inChunks(later, 1 + random.below(5_000)))]);
-    expect(applyChanges(earlier, changes, Infinity)?.equals(later), `round ${round}`).toBe(true);
+    expect(applySnapshotChanges(earlier, changes, Infinity)?.equals(later), `round ${round}`).toBe(true);
   }
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
-import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { note, otherNote } from '../../notes/support/commands.ts';
@@ -35,12 +35,12 @@ it('a level 2 draft merges after the level has risen, and the log vouches for it
   meet('ABC');
   const committed = ana.notes.find(note)!.stamped()!;
   expect(committed.text.toString()).toBe('Bring milk\nMeet at ten');
-  expect(linesOf(committed).map(({ stamp }) => stamp.logged?.writer)).toEqual([ana.notes.logWriter, undefined]);
-  expect(linesOf(decodeDraft(encodeDraft(committed))!)).toEqual(linesOf(committed));
+  expect(stampedLinesOf(committed).map(({ stamp }) => stamp.logged?.writer)).toEqual([ana.notes.logWriter, undefined]);
+  expect(stampedLinesOf(decodeDraft(encodeDraft(committed))!)).toEqual(stampedLinesOf(committed));
   const restored = restoreState(ana.notes.capture().chunks());
-  expect([restored.digest(), linesOf(restored.find(note)!.stamped()!)]).toEqual([
+  expect([restored.digest(), stampedLinesOf(restored.find(note)!.stamped()!)]).toEqual([
     ana.notes.digest(),
-    linesOf(committed),
+    stampedLinesOf(committed),
   ]);
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import { comment } from '../../markdown/review/support/reports.ts';
 import { note } from '../../notes/support/commands.ts';
 import { Office } from './support/office.ts';
@@ -15,7 +15,7 @@ function replace(laptop: TestLaptop, old: string, insert: string): void {
 }
 
 function lastLineId(laptop: TestLaptop): number {
-  return linesOf(laptop.session(note).draft?.version ?? laptop.notes.find(note)!.stamped()!).at(-1)!.id;
+  return stampedLinesOf(laptop.session(note).draft?.version ?? laptop.notes.find(note)!.stamped()!).at(-1)!.id;
 }
 
 describe.each([
@@ -26,7 +26,7 @@ describe.each([
   function afterDeletion(featureLevel: number) {
     const office = new Office({ laptops: 5, text, featureLevel });
     const bo = office.laptop('B');
-    const [tents, rope] = linesOf(bo.notes.find(note)!.stamped()!, 2, 4).map(({ id }) => id);
+    const [tents, rope] = stampedLinesOf(bo.notes.find(note)!.stamped()!, 2, 4).map(({ id }) => id);
     office.arrange(room);
     office.wait(5_000);
     replace(bo, ' |\n| rope | 5', '');

@@ -4,7 +4,7 @@ import { paperFor } from '../../../../src/api/shared/region.ts';
 import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
 import { diagramSourcesIn } from '../../../../src/markdown/diagrams.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
-import { readNotes, readPictures } from '../../../../src/word/read-source.ts';
+import { readNotesToExport, readPictures } from '../../../../src/word/read-source.ts';
 import {
   TooLargeForWordError,
   type WordDiagram,
@@ -40,7 +40,7 @@ export async function createWordFile(
   signal: AbortSignal,
 ): Promise<WordFile | null> {
   try {
-    const { notes, links } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
+    const { notes, links } = await readNotesToExport(connection, chosen, i18n.messages.notes.untitled);
     const pictures = await readPictures(connection, notes, (name) => pixelsOf(attachmentAddress(name), 'jpg', 1));
     const diagrams = await drawDiagrams(notes, signal);
     if (signal.aborted) return null;

@@ -27,7 +27,7 @@ export function lettersOf(text: string): string {
 }
 
 /** Returns an address for a link from one file of the import to another, which is safe anywhere in Markdown. */
-export function addressOf(file: string, from: string): string {
+export function relativeAddressOf(file: string, from: string): string {
   const path = posix.relative(posix.dirname(`/${from}`), `/${file}`);
   return `./${encodeURIComponent(path).replaceAll('(', '%28').replaceAll(')', '%29')}`;
 }

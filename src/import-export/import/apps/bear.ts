@@ -6,7 +6,7 @@ import { ParsedNote } from '../../../markdown/parsed-note.ts';
 import { imageExtension } from '../../shared/references.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import type { SourceFiles } from '../sources/source-files.ts';
-import { addressOf, firstHeading, type AppPage } from './app-page.ts';
+import { relativeAddressOf, firstHeading, type AppPage } from './app-page.ts';
 
 const optionalText = z.string().optional().catch(undefined);
 const bearInfo = z.object({
@@ -69,7 +69,7 @@ function withAssetLinks(file: string, text: string, source: SourceFiles): string
     /(?<!\[)\[(?:assets|(?:image|file):[\w-]+)\/([^\]\n]{1,255})\](?![(:])/g,
     (written, name: string) => {
       const asset = source.resolve(file, `assets/${name}`);
-      return asset === null ? written : `${imageExtension.test(asset) ? '!' : ''}[](${addressOf(asset, file)})`;
+      return asset === null ? written : `${imageExtension.test(asset) ? '!' : ''}[](${relativeAddressOf(asset, file)})`;
     },
   );
 }

@@ -1,5 +1,5 @@
 /** Rewrites the parts of a Notion page that are not Markdown: callouts, indented blocks, properties that name files, and unescaped paths. */
-import { addressOf } from './app-page.ts';
+import { relativeAddressOf } from './app-page.ts';
 import { namedFile, withValueLinks, type NotionPlace } from './notion-values.ts';
 
 const maxCalloutDepth = 20;
@@ -87,7 +87,7 @@ class PageWriter {
     const [icon = '', path] =
       /^(?:<img src="([^"]*)"[^>]*>|\p{RGI_Emoji}|\p{Extended_Pictographic}\ufe0f?)/v.exec(line) ?? [];
     const file = path === undefined ? null : namedFile(path, this.#place);
-    const picture = file === null ? '' : `![|20](${addressOf(file, this.#place.file)})`;
+    const picture = file === null ? '' : `![|20](${relativeAddressOf(file, this.#place.file)})`;
     this.#write(`[!note] ${path === undefined ? icon : picture}`.trimEnd());
     this.#progress = 'title';
     this.#addText(line.slice(icon.length).trimStart());
@@ -106,7 +106,7 @@ class PageWriter {
 function withLinks(line: string, place: NotionPlace): string {
   const [, start, path = ''] = /^([\s>]*!?\[.{0,1000}?\]\()([^\s\]]{1,1000})\)$/.exec(line) ?? [];
   const file = namedFile(path, place);
-  if (start !== undefined && file !== null) return `${start}${addressOf(file, place.file)})`;
+  if (start !== undefined && file !== null) return `${start}${relativeAddressOf(file, place.file)})`;
   const [name] = /^[^\s>*+[|-][^:`]{0,200}: /.exec(line) ?? [];
   return name === undefined ? line : name + withValueLinks(line.slice(name.length), place, (text) => text);
 }

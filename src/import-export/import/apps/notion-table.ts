@@ -5,7 +5,7 @@ import { splitIntoTables } from '../../../markdown/grammar/tables.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { maxNoteBytes } from '../../shared/user-files.ts';
 import type { SourceFiles } from '../sources/source-files.ts';
-import { addressOf, type AppPage } from './app-page.ts';
+import { relativeAddressOf, type AppPage } from './app-page.ts';
 import { csvRows } from './csv-rows.ts';
 import { withValueLinks, type NotionPlace } from './notion-values.ts';
 import type { NotionNames } from './notion.ts';
@@ -45,7 +45,7 @@ export async function notionTable(
   for (const row of body) {
     const cells = row.map((cell) => cellOf(cell, { file, source }));
     const page = await pages.take(row);
-    lines.push(lineOf(page === undefined ? cells : cells.with(pages.nameColumn, `[](${addressOf(page, file)})`)));
+    lines.push(lineOf(page === undefined ? cells : cells.with(pages.nameColumn, `[](${relativeAddressOf(page, file)})`)));
     if (lines.length % rowsPerTurn === 0) await nextTurn(); // a long table must not delay a heartbeat
   }
   const top = lineOf(head.map((cell) => escaped(cell.trim()))) + lineOf(head.map(() => '---'));

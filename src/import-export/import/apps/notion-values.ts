@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { decodeUrl } from '../../../markdown/places.ts';
 import { imageExtension } from '../../shared/references.ts';
 import type { SourceFiles } from '../sources/source-files.ts';
-import { addressOf } from './app-page.ts';
+import { relativeAddressOf } from './app-page.ts';
 
 /** The file that paths are relative to. */
 export interface NotionPlace {
@@ -51,8 +51,8 @@ function fileLink(path: string, place: NotionPlace): string | null {
   const file = namedFile(path, place);
   if (file === null) return null;
   return imageExtension.test(file)
-    ? `![${labelOf(posix.parse(file).name)}](${addressOf(file, place.file)})`
-    : `[](${addressOf(file, place.file)})`;
+    ? `![${labelOf(posix.parse(file).name)}](${relativeAddressOf(file, place.file)})`
+    : `[](${relativeAddressOf(file, place.file)})`;
 }
 
 /** A page that was not exported keeps its path, so that the report names it. */
@@ -62,7 +62,7 @@ function relationLink(item: string, place: NotionPlace): string | null {
   const file = namedFile(path, place);
   // Without an ID, this is a sentence such as `Read the manual (README.md)`.
   if (file === null && !/%20(?:[0-9a-f]{32}|[0-9a-f]{5})\.md$/.test(path)) return null;
-  return `[${labelOf(title)}](${file === null ? `<${path}>` : addressOf(file, place.file)})`;
+  return `[${labelOf(title)}](${file === null ? `<${path}>` : relativeAddressOf(file, place.file)})`;
 }
 
 const labelOf = (text: string): string => text.replace(/[[\]|\\]/g, ' ');

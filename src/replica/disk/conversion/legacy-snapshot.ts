@@ -13,7 +13,7 @@
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import { ByteQueue } from '../../../notes/encoding/byte-queue.ts';
-import { ByteReader, decodeText } from '../../../notes/encoding/byte-reader.ts';
+import { ByteReader, decodeString } from '../../../notes/encoding/byte-reader.ts';
 import { damagedSnapshotError } from '../../../notes/encoding/snapshot-error.ts';
 import { isValidId } from '../../../notes/state/valid-values.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -32,7 +32,7 @@ export async function readLegacyState(chunks: AsyncIterable<Uint8Array>): Promis
   const source = chunks[Symbol.asyncIterator]();
   try {
     const blocks = new Blocks(source);
-    if (decodeText(await blocks.take(magic.length)) !== magic) throw damagedSnapshotError('it does not begin like one');
+    if (decodeString(await blocks.take(magic.length)) !== magic) throw damagedSnapshotError('it does not begin like one');
     const state = await readState(blocks);
     await blocks.end();
     return state;
@@ -85,7 +85,7 @@ async function readNote(head: ByteReader, blocks: Blocks): Promise<LegacyNote> {
   while (!head.atEnd) note.editors.set(head.text(), { sequence: head.number(), version: head.number() });
 
   let text = '';
-  while (text.length < units) text += decodeText(await blocks.next());
+  while (text.length < units) text += decodeString(await blocks.next());
   if (text.length !== units || text.includes('\r')) throw damagedSnapshotError('a text is invalid');
   note.text = Text.of(text.split('\n'));
 

@@ -7,7 +7,7 @@ import { CommandSampler } from './command-sampler.ts';
 import { RetainedEvents, type RetainedEvent } from './retained-events.ts';
 import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
 import { TraceFeed } from './trace-feed.ts';
-import { HeartbeatAckDetector, describeMessage, isHeartbeat } from './traced-message.ts';
+import { HeartbeatAckDetector, summarizeMessage, isHeartbeat } from './traced-message.ts';
 
 type TracedWrite = Extract<Effect, { type: 'persist' }>;
 
@@ -78,7 +78,7 @@ export class TraceRecorder {
       this.#heartbeatAtMs = nowMs;
       this.#record({ type: 'heartbeat', term });
     } else if (!this.#sentConfirmations.isRepeated(to, message) && this.#isSampled(`to ${to}`, message)) {
-      this.#record({ type: 'sent', id: message.event, to, ...describeMessage(message), term });
+      this.#record({ type: 'sent', id: message.event, to, ...summarizeMessage(message), term });
     }
   }
 
@@ -120,7 +120,7 @@ export class TraceRecorder {
 
   #isSampled(series: string, message: Message): boolean {
     if (message.type !== 'append-request' && message.type !== 'append-accepted') return true;
-    return this.#sample?.reaches(series, describeMessage(message).index) ?? true;
+    return this.#sample?.reaches(series, summarizeMessage(message).index) ?? true;
   }
 
   #logChanged({ truncateFrom, entries }: TracedWrite): void {

@@ -2,7 +2,7 @@ import type { TracedMessageKind } from '../../../api/cluster/trace.ts';
 import type { MemberId, Message } from '../../../raft/types.ts';
 
 /** Describes a message without its content. `index` is the last entry or snapshot that it carries or acknowledges, or 0. */
-export function describeMessage(message: Message): { readonly kind: TracedMessageKind; readonly index: number } {
+export function summarizeMessage(message: Message): { readonly kind: TracedMessageKind; readonly index: number } {
   switch (message.type) {
     case 'append-request':
       return { kind: 'entries', index: message.entries.at(-1)?.index ?? 0 };

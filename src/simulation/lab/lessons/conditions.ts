@@ -97,7 +97,7 @@ export function lastLogTerm({ members }: LabView, member: number): number {
 }
 
 /** Returns the number of logs that contain a word. */
-export function copiesOf({ members }: LabView, text: string): number {
+export function countLogsWith({ members }: LabView, text: string): number {
   return members.filter(({ log }) => log.some((entry) => entry.text === text)).length;
 }
 

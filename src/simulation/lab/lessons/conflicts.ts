@@ -2,7 +2,7 @@ import { leaderIn } from '../view/view.ts';
 import {
   allHaveLeadersLog,
   viewBefore,
-  copiesOf,
+  countLogsWith,
   entryAt,
   eventsOf,
   hasEvent,
@@ -43,7 +43,7 @@ export const partition = {
           isTrue: (task) =>
             eventsOf(task, 'committed', chen).some(({ stored, voters }) => stored === 3 && voters === 5) &&
             areBothLeading(task.now) &&
-            copiesOf(task.now, 'soup') === 2,
+            countLogsWith(task.now, 'soup') === 2,
         },
       ],
     },

@@ -1,7 +1,7 @@
 import { leaderIn } from '../view/view.ts';
 import {
   allFollowLeader,
-  copiesOf,
+  countLogsWith,
   eventsOf,
   hasEvent,
   hasGivenUp,
@@ -144,7 +144,7 @@ export const resending = {
           id: 'client-gives-up',
           isTrue: (task) =>
             hasGivenUp(task.now, 'soup') &&
-            copiesOf(task.now, 'soup') === 0 &&
+            countLogsWith(task.now, 'soup') === 0 &&
             task.messages().every((message) => !carriesSoup(message) || message.end?.outcome === 'lost'),
         },
       ],

@@ -1,8 +1,8 @@
 /** Converts TeX to a Word equation, using only constructs that LibreOffice can also read. */
 import { mathmlOf, emptyMathNode, type MathNode } from './mathml.ts';
 import { element, elementWith, settingsOf, type OfficeMath } from './omml.ts';
-import { cellsOf, isLargeOperator, operandAt, rowOf } from './rows.ts';
-import { blank, emptyText, needsOperands, runsOf, spaceOf } from './signs.ts';
+import { mathCellsOf, isLargeOperator, operandAt, mathRowOf } from './rows.ts';
+import { blank, emptyText, needsOperands, runsOf, mathSpaceOf } from './signs.ts';
 
 /** Returns null if Word cannot represent the formula. */
 export function equationOf(tex: string): OfficeMath | null {
@@ -34,7 +34,7 @@ const accents: Readonly<Partial<Record<string, string>>> = {
 
 /** Writes nodes as a part of a construct, such as the numerator `num`. */
 function argument(name: string, ...nodes: MathNode[]): OfficeMath {
-  return element(name, ...writeRow(rowOf(nodes)));
+  return element(name, ...writeRow(mathRowOf(nodes)));
 }
 
 /** Never returns an empty row. */
@@ -69,7 +69,7 @@ function writeAlone(node: MathNode): OfficeMath[] {
     case 'mtext':
       return runsOf(node);
     case 'mspace':
-      return spaceOf(node);
+      return mathSpaceOf(node);
     case 'mfenced': {
       const { open = '', close = '', stretchy } = attributes;
       const brackets = { begChr: open, endChr: close, ...(stretchy === 'false' && { grow: 0 }) };
@@ -104,7 +104,7 @@ function writeAlone(node: MathNode): OfficeMath[] {
       // LibreOffice skips phantoms, so add a blank operand.
       return [elementWith('phant', { show: 0 }, argument('e', ...children)), blank()];
     default:
-      return writeRow(rowOf(children));
+      return writeRow(mathRowOf(children));
   }
 }
 
@@ -134,7 +134,7 @@ function stacked(
     const vertJc = pos === 'top' ? 'bot' : 'top';
     return elementWith('groupChr', { chr: mark.text, pos, vertJc }, argument('e', base));
   }
-  const row = rowOf([base]);
+  const row = mathRowOf([base]);
   const content = writeRow(row);
   const isOnePiece = content.length === 1 && !row.some(takesNoLimit);
   const whole = isOnePiece ? content : [unit(content)];
@@ -159,7 +159,7 @@ function unit(content: readonly OfficeMath[]): OfficeMath {
  * shows as ∧.
  */
 function matrix({ attributes, children }: MathNode): OfficeMath {
-  const rows = children.map(cellsOf);
+  const rows = children.map(mathCellsOf);
   const width = Math.max(1, ...rows.map((cells) => cells.length));
   if (rows.length > largestMatrix.rows || width > largestMatrix.columns) throw new RangeError('Too large for Word.');
   if (rows.length === 0) return blank();
@@ -179,7 +179,7 @@ function matrix({ attributes, children }: MathNode): OfficeMath {
 }
 
 function cellOf(nodes: readonly MathNode[], alignment: string | undefined): OfficeMath {
-  return element('e', ...(alignment === 'left' ? [emptyText()] : []), ...writeRow(rowOf(nodes)));
+  return element('e', ...(alignment === 'left' ? [emptyText()] : []), ...writeRow(mathRowOf(nodes)));
 }
 
 /** Writes `\boxed`, `\cancel`, and the outer rules of an array. */

@@ -42,7 +42,7 @@ export function runsOf(token: MathNode): OfficeMath[] {
 const meansItself = /^(?:\d+(?:\.\d+)?|[a-zA-Z,;:\u00a1-\uffff])$/;
 
 /** Approximates an `mspace` with Unicode spaces. */
-export function spaceOf({ attributes }: MathNode): OfficeMath[] {
+export function mathSpaceOf({ attributes }: MathNode): OfficeMath[] {
   const ems = Number.parseFloat(attributes.width ?? '0');
   if (ems >= 0.75) return [uprightRun('\u2003'.repeat(Math.round(ems)))];
   return ems > 0 ? [uprightRun('\u2005')] : [];

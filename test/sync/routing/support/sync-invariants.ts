@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Text } from '@codemirror/state';
 import type { NoteSession } from '../../../../src/sync/session/note-session.ts';
 import { decodeDraft, encodeDraft } from '../../../../src/notes/stamps/encoding.ts';
-import { linesOf, type StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { hasSeen, isLogWriter, stampKey } from '../../../../src/notes/stamps/version-vector.ts';
 import type { NotesState } from '../../../../src/notes/state/state-machine.ts';
 
@@ -30,7 +30,7 @@ export class SyncInvariants {
     if (this.#checked.has(version)) return null;
     this.#checked.add(version);
     if (decodeDraft(encodeDraft(version))?.text.eq(version.text) !== true) return 'a saved draft can be read again';
-    const lines = linesOf(version);
+    const lines = stampedLinesOf(version);
     if (new Set(lines.map(({ id }) => id)).size !== version.text.lines) return 'every line has an ID of its own';
     for (const { id, stamp, text } of lines) {
       if (!hasSeen(version.vector, stamp)) return 'a version vector includes the stamps of all its lines';
