@@ -5,7 +5,7 @@
  * protons generates TypeScript with namespaces and enums. Node's type stripping and our compiler options reject these,
  * so this script converts the code to JavaScript with type declarations.
  */
-import { mkdtemp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -38,13 +38,9 @@ if (process.argv.includes('--check')) {
 }
 
 async function generateSource(): Promise<string> {
-  const directory = await mkdtemp(join(tmpdir(), 'raftpad-wire-'));
-  try {
-    await generate(schema, { output: directory, strict: true });
-    return await readFile(join(directory, 'raftpad.ts'), 'utf8');
-  } finally {
-    await rm(directory, { recursive: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'raftpad-wire-'));
+    await generate(schema, { output: directory.path, strict: true });
+    return await readFile(join(directory.path, 'raftpad.ts'), 'utf8');
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Installs packages from conda-forge into the cache, with the machine's own micromamba. */
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, rename } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { findAllOnPath, output, ScriptError } from '../project.ts';
@@ -19,16 +19,12 @@ export function hasMicromamba(): boolean {
  */
 export async function installInto(folder: string, prepare: (scratch: string) => Promise<string>): Promise<void> {
   await mkdir(path.dirname(folder), { recursive: true });
-  const scratch = await mkdtemp(`${folder}-`);
-  try {
-    const prepared = await withProgress(scratch, () => prepare(scratch));
+  await using scratch = await mkdtempDisposable(`${folder}-`);
+    const prepared = await withProgress(scratch.path, () => prepare(scratch.path));
     await rename(prepared, folder).catch((error: unknown) => {
       const installedByAnotherProcess = existsSync(folder);
       if (!installedByAnotherProcess) throw error;
     });
-  } finally {
-    await rm(scratch, { recursive: true, force: true });
-  }
 }
 
 /**

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { cacheDirectory, pinnedElectronVersion, projectDirectory, run } from '../project.ts';
 import { directorySize, withProgress } from './download-progress.ts';
@@ -54,17 +54,13 @@ export async function recentFailure(): Promise<string | null> {
 export async function downloadPinned(): Promise<string | null> {
   console.error(`Downloading Electron ${pinnedElectronVersion}, once …`);
   await mkdir(cacheDirectory(), { recursive: true });
-  const temporary = await mkdtemp(path.join(cacheDirectory(), 'download-'));
-  try {
+  await using temporary = await mkdtempDisposable(path.join(cacheDirectory(), 'download-'));
     const proxy = await proxyVariables();
     const failure =
-      (await fetchInstaller(temporary)) ?? (await withProgress(temporary, () => install(temporary, proxy)));
+      (await fetchInstaller(temporary.path)) ?? (await withProgress(temporary.path, () => install(temporary.path, proxy)));
     if (failure === null) await rm(failureFile(), { force: true });
     else await writeFile(failureFile(), failure);
     return failure;
-  } finally {
-    await rm(temporary, { recursive: true, force: true });
-  }
 }
 
 /**

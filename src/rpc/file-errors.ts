@@ -1,6 +1,6 @@
 import type { ErrorCode } from '../api/contract.ts';
 import { SnapshotError } from '../notes/encoding/snapshot-error.ts';
-import { DiskFullError, errorCode, isOutOfDescriptors } from '../storage/errors.ts';
+import { decisiveError, DiskFullError, errorCode, isOutOfDescriptors } from '../storage/errors.ts';
 import { BackupError } from '../storage/snapshot/backup-file.ts';
 import { ApiError, messageOf, obstacles } from './errors.ts';
 
@@ -8,7 +8,8 @@ import { ApiError, messageOf, obstacles } from './errors.ts';
  * Converts an error from reading or writing a backup or text file into an ApiError. System errors get the code
  * `otherwise`.
  */
-export function fileError(error: unknown, otherwise: 'file-unreadable' | 'file-unwritable'): unknown {
+export function fileError(thrown: unknown, otherwise: 'file-unreadable' | 'file-unwritable'): unknown {
+  const error = decisiveError(thrown);
   if (error instanceof ApiError) return error;
   if (error instanceof BackupError) return new ApiError(codeOf[error.problem], error.message);
   if (error instanceof SnapshotError) {

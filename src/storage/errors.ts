@@ -176,9 +176,10 @@ export class StorageFailedError extends Error {
 
   constructor(path: string, cause: unknown) {
     const code = errorCode(cause);
+    const error = decisiveError(cause);
     const advice = isDiskFull(cause) ? 'The disk is full: free some space' : 'Check the disk';
     super(
-      `Could not write to ${path}: ${cause instanceof Error ? cause.message : String(cause)}. ` +
+      `Could not write to ${path}: ${error instanceof Error ? error.message : String(error)}. ` +
         `Everything saved before is kept, but nothing more can be saved. ${advice}, then start Raftpad again.`,
       { cause },
     );
@@ -186,8 +187,18 @@ export class StorageFailedError extends Error {
   }
 }
 
+/**
+ * `using` throws a `SuppressedError` if both a block and its cleanup fail. Returns the error to report in that case: the
+ * cleanup's, as after `finally`, unless the block found the disk full.
+ */
+export function decisiveError(error: unknown): unknown {
+  if (!(error instanceof SuppressedError)) return error;
+  return decisiveError(isDiskFull(error.suppressed) ? error.suppressed : error.error);
+}
+
 /** Returns an error's system code, such as `ENOENT`, or null. */
-export function errorCode(error: unknown): string | null {
+export function errorCode(thrown: unknown): string | null {
+  const error = decisiveError(thrown);
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
 }
 

@@ -40,7 +40,7 @@ export class EchoProtocol {
   }
 
   async #answer(stream: Stream, peer: string): Promise<void> {
-    const timed = timeout(null, timeoutMs);
+    using timed = timeout(null, timeoutMs);
     try {
       if (!this.#perPeer.take(peer, performance.now())) throw new UnreachableError('too many echoes');
       const frame = await readFrame(stream, echoBytes, timed.signal);
@@ -50,8 +50,6 @@ export class EchoProtocol {
     } catch (error) {
       if (error instanceof ProtocolError) this.#notices.raise('bad-frame', peer, `echo: ${error.message}`);
       stream.abort(new Error(reasonOf(error)));
-    } finally {
-      timed.clear();
     }
   }
 }
@@ -61,7 +59,7 @@ export class EchoProtocol {
  * Never rejects.
  */
 export async function requestEcho(connection: Connection, signal: AbortSignal): Promise<EchoOutcome> {
-  const timed = timeout(signal, timeoutMs);
+  using timed = timeout(signal, timeoutMs);
   let sentAtMs = Infinity;
   try {
     // Opening the stream proves that small packets get through.
@@ -72,7 +70,5 @@ export async function requestEcho(connection: Connection, signal: AbortSignal): 
     return answer.length === echoBytes ? 'passed' : 'untested';
   } catch {
     return !signal.aborted && performance.now() - sentAtMs >= lostAfterMs ? 'lost' : 'untested';
-  } finally {
-    timed.clear();
   }
 }

@@ -185,15 +185,13 @@ class PeerTest {
 
   /** Dials without the expected PeerId, because otherwise libp2p would not tell us who answered instead. */
   async #connect({ host, port }: TestedPlace): Promise<Connection | null> {
-    const timed = timeout(this.#signal, handshakeTimeoutMs + lookupMsFor(host));
+    using timed = timeout(this.#signal, handshakeTimeoutMs + lookupMsFor(host));
     try {
       return await this.#parts.host.dialDedicated(listenMultiaddr(host, port), timed.signal);
     } catch (error) {
       if (!(error instanceof UnreachableError)) throw error;
       this.#throwIfCancelled();
       return null;
-    } finally {
-      timed.clear();
     }
   }
 

@@ -66,7 +66,7 @@ export class ReachProtocol {
 
   /** Asks the peer to dial back to `port`. Throws UnreachableError only if `signal` aborts. */
   async ask(connection: Connection, port: number, signal: AbortSignal): Promise<Reachability> {
-    const timed = timeout(signal, answerTimeoutMs);
+    using timed = timeout(signal, answerTimeoutMs);
     const askedAtMs = performance.now();
     try {
       const stream = await connection.newStream(this.#host.protocols.reach, { signal: timed.signal });
@@ -81,14 +81,12 @@ export class ReachProtocol {
       }
       const tookMs = performance.now() - askedAtMs;
       return { outcome: isUnsupported(error) ? 'unsupported' : 'silent', tookMs, host: '' };
-    } finally {
-      timed.clear();
     }
   }
 
   async #answer(stream: Stream, connection: Connection): Promise<void> {
     const peer = asMemberId(connection.remotePeer.toString());
-    const timed = timeout(null, answerTimeoutMs);
+    using timed = timeout(null, answerTimeoutMs);
     try {
       const { port } = decodeReachAsk(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
       writeFrame(stream, encodeReachAnswer(await this.#dialBack(peer, hostOf(connection), port, timed.signal)));
@@ -98,8 +96,6 @@ export class ReachProtocol {
         this.#notices.raise('bad-frame', peer, `reach: ${error.message}`);
       }
       stream.abort(new Error(reasonOf(error)));
-    } finally {
-      timed.clear();
     }
   }
 
@@ -128,15 +124,13 @@ export class ReachProtocol {
 
   /** Returns null if no Raftpad answers. */
   async #identify(host: string, port: number, signal: AbortSignal): Promise<MemberId | null> {
-    const timed = timeout(signal, handshakeTimeoutMs);
+    using timed = timeout(signal, handshakeTimeoutMs);
     try {
       const connection = await this.#host.dialDedicated(listenMultiaddr(host, port), timed.signal);
       connection.abort(new Error('done'));
       return asMemberId(connection.remotePeer.toString());
     } catch {
       return null;
-    } finally {
-      timed.clear();
     }
   }
 }

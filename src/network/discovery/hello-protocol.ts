@@ -75,15 +75,13 @@ export class HelloProtocol {
    */
   async sayAt(address: string, signal: AbortSignal): Promise<NearbyPeer> {
     const target = parseAddress(address);
-    const timed = timeout(signal, 2 * networkLimits.helloTimeoutMs);
+    using timed = timeout(signal, 2 * networkLimits.helloTimeoutMs);
     try {
       const peer = await this.#connectAndSay(target, timed.signal);
       return { ...peer, addresses: [target, ...peer.addresses] };
     } catch (error) {
       if (!(error instanceof UnreachableError) || error instanceof IncompatibleVersionError) throw error;
       throw new UnreachableError(`No Raftpad answers at ${address.trim()}. (${error.message})`);
-    } finally {
-      timed.clear();
     }
   }
 
@@ -106,7 +104,7 @@ export class HelloProtocol {
   /** Throws UnreachableError (including for an invalid response) or IncompatibleVersionError. */
   async say(connection: Connection, signal: AbortSignal): Promise<NearbyPeer> {
     const peer = asMemberId(connection.remotePeer.toString());
-    const timed = timeout(signal, networkLimits.helloTimeoutMs);
+    using timed = timeout(signal, networkLimits.helloTimeoutMs);
     try {
       const stream = await connection.newStream(this.#host.protocols.hello, { signal: timed.signal });
       const sentAtMs = performance.now();
@@ -133,14 +131,12 @@ export class HelloProtocol {
       if (timed.signal.aborted && !signal.aborted) connection.abort(new Error('the peer is silent'));
       if (error instanceof DecodeError) this.#notices.raise('bad-frame', peer, `hello answer: ${error.message}`);
       throw new UnreachableError(`The peer did not answer our hello: ${reasonOf(error)}.`);
-    } finally {
-      timed.clear();
     }
   }
 
   async #answer(stream: Stream, connection: Connection): Promise<void> {
     const peer = asMemberId(connection.remotePeer.toString());
-    const timed = timeout(null, networkLimits.helloTimeoutMs);
+    using timed = timeout(null, networkLimits.helloTimeoutMs);
     try {
       if (!this.#mayAnswer(peer, remoteHost(connection))) throw new UnreachableError('too many hellos');
       const hello = decodeHello(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
@@ -154,8 +150,6 @@ export class HelloProtocol {
         this.#notices.raise('bad-frame', peer, `hello: ${error.message}`);
       }
       stream.abort(new Error(reasonOf(error)));
-    } finally {
-      timed.clear();
     }
   }
 

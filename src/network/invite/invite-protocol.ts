@@ -72,8 +72,8 @@ export class InviteProtocol {
     invitation: Invitation,
     signal: AbortSignal,
   ): Promise<InviteAnswer> {
-    const connecting = timeout(signal, connectTimeoutMs);
-    const answering = timeout(signal, connectTimeoutMs + networkLimits.helloTimeoutMs + admissionTimeoutMs);
+    using connecting = timeout(signal, connectTimeoutMs);
+    using answering = timeout(signal, connectTimeoutMs + networkLimits.helloTimeoutMs + admissionTimeoutMs);
     let stream: Stream | null = null;
     try {
       const connection = await this.#host.connect(peer, knownAddresses, connecting.signal, longDialTimeouts);
@@ -94,8 +94,6 @@ export class InviteProtocol {
       if (error instanceof DecodeError) this.#notices.raise('bad-frame', peer, `invite reply: ${error.message}`);
       throw new UnreachableError(`Joining by invite failed: ${reasonOf(error)}.`);
     } finally {
-      connecting.clear();
-      answering.clear();
       stream?.abort(new Error('done'));
     }
   }
@@ -163,9 +161,8 @@ export class InviteProtocol {
 
   async #replyTo(peer: MemberId, stream: Stream): Promise<InviteReply | null> {
     const invites = this.#invites;
-    const timed = timeout(null, networkLimits.helloTimeoutMs);
-    try {
-      const hello = decodeInviteHello(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
+    using timed = timeout(null, networkLimits.helloTimeoutMs);
+          const hello = decodeInviteHello(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
       const found = invites?.find(hello.inviteId) ?? null;
       const exchange: proofs.InviteExchange = {
         clusterId: found?.clusterId ?? '',
@@ -187,9 +184,6 @@ export class InviteProtocol {
       if (!isProven || found === null || invites === null) return null;
       const answer = await invites.admit(hello.inviteId, { peer, name, addresses });
       return answer.type === 'refused' ? answer : { type: 'answer', answer };
-    } finally {
-      timed.clear();
-    }
   }
 }
 

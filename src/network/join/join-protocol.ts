@@ -110,7 +110,7 @@ export class JoinProtocol {
     talk: (conversation: FrameConversation, untilDecided: AbortSignal) => Promise<JoinAnswer>,
   ): Promise<JoinAnswer> {
     // Slightly longer than the member's timeout, so that its answer arrives first.
-    const timed = timeout(signal, networkLimits.joinTimeoutMs + 5_000);
+    using timed = timeout(signal, networkLimits.joinTimeoutMs + 5_000);
     let stream: Stream | null = null;
     try {
       const connection = await this.#host.connect(peer, addresses, timed.signal, longDialTimeouts);
@@ -121,7 +121,6 @@ export class JoinProtocol {
       if (error instanceof DecodeError) this.#notices.raise('bad-frame', peer, `join answer: ${error.message}`);
       throw new UnreachableError(`The join request failed: ${reasonOf(error)}.`);
     } finally {
-      timed.clear();
       stream?.abort(new Error('done'));
     }
   }
@@ -135,10 +134,6 @@ async function decision(conversation: FrameConversation, untilDecided: AbortSign
 
 /** Reads a reply with a short timeout, since it does not involve the user. */
 async function nextReply(conversation: FrameConversation, signal: AbortSignal): Promise<JoinReply> {
-  const timed = timeout(signal, networkLimits.helloTimeoutMs);
-  try {
-    return decodeJoinReply(await conversation.next(timed.signal));
-  } finally {
-    timed.clear();
-  }
+  using timed = timeout(signal, networkLimits.helloTimeoutMs);
+      return decodeJoinReply(await conversation.next(timed.signal));
 }

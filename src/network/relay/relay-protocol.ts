@@ -112,7 +112,7 @@ export class RelayProtocol {
       this.#notices.raise('stranger-refused', peer, 'it opened the carry protocol, which is for members only');
       return;
     }
-    const timed = timeout(null, answerTimeoutMs);
+    using timed = timeout(null, answerTimeoutMs);
     try {
       // A peer on a relayed connection isn't a neighbour, so nothing is relayed twice.
       if (this.#neighbours.connectionWith(peer) !== connection) throw new UnreachableError('no neighbour');
@@ -128,8 +128,6 @@ export class RelayProtocol {
         this.#notices.raise('bad-frame', peer, `carry: ${error.message}`);
       }
       stream.abort(new Error(reasonOf(error)));
-    } finally {
-      timed.clear();
     }
   }
 

@@ -71,7 +71,7 @@ export class RequestProtocol {
   async open(peer: MemberId): Promise<RequestStream> {
     const connection = this.#host.connection(peer);
     if (connection === null) throw new UnreachableError('The member is not connected.');
-    const timed = timeout(null, openTimeoutMs);
+    using timed = timeout(null, openTimeoutMs);
     try {
       const stream = await connection.newStream(this.#host.protocols[this.#service.name], { signal: timed.signal });
       const conversation = this.#converse(stream);
@@ -87,8 +87,6 @@ export class RequestProtocol {
       };
     } catch (error) {
       throw new UnreachableError(`The member accepts no requests: ${reasonOf(error)}.`);
-    } finally {
-      timed.clear();
     }
   }
 
@@ -103,15 +101,13 @@ export class RequestProtocol {
     request: Uint8Array,
     decode: (answer: Uint8Array) => Answer,
   ): Promise<Answer> {
-    const timed = timeout(null, answerTimeoutMs);
+    using timed = timeout(null, answerTimeoutMs);
     try {
       conversation.send(request);
       return decode(await answers.run(() => conversation.next(timed.signal)));
     } catch (error) {
       this.#reportInvalid(peer, error);
       throw new UnreachableError(`The member sent no answer: ${reasonOf(error)}.`);
-    } finally {
-      timed.clear();
     }
   }
 

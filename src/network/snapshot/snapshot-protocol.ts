@@ -106,7 +106,7 @@ export class SnapshotProtocol {
 
   /** Throws UnreachableError, or the abort reason of `signal`. */
   async #open(to: MemberId, signal: AbortSignal): Promise<{ stream: Stream; connection: Connection }> {
-    const timed = timeout(signal, connectTimeoutMs);
+    using timed = timeout(signal, connectTimeoutMs);
     try {
       const connection = await this.#connect(to, timed.signal);
       try {
@@ -121,8 +121,6 @@ export class SnapshotProtocol {
     } catch (error) {
       signal.throwIfAborted();
       throw new UnreachableError(`No connection for a snapshot: ${reasonOf(error)}.`);
-    } finally {
-      timed.clear();
     }
   }
 

@@ -36,12 +36,8 @@ const endOfData = new Uint8Array(0);
  * receiver has verified the snapshot and made it durable. Throws like `Network.sendSnapshot`.
  */
 export async function sendSnapshot(stream: Stream, sending: OutgoingSnapshot): Promise<void> {
-  const sender = new SnapshotSender(stream, sending);
-  try {
-    await sender.run();
-  } finally {
-    sender.close();
-  }
+  using sender = new SnapshotSender(stream, sending);
+      await sender.run();
 }
 
 class SnapshotSender {
@@ -92,7 +88,7 @@ class SnapshotSender {
     await this.#until(() => this.#finished);
   }
 
-  close(): void {
+  [Symbol.dispose](): void {
     clearInterval(this.#clock);
     this.#sending.signal.removeEventListener('abort', this.#onAbort);
     this.#frames.close();

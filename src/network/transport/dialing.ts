@@ -124,7 +124,7 @@ export class DialRace<Address, Connection> {
 
   async #dialInRounds(address: Address, attempt: DialAttempt): Promise<Connection | null> {
     for (const limitMs of this.#timeouts.eachMs) {
-      const timed = timeout(attempt.cancel.signal, limitMs + this.#lookupMsOf(address));
+      using timed = timeout(attempt.cancel.signal, limitMs + this.#lookupMsOf(address));
       try {
         return await this.#dial(address, timed.signal, () => {
           attempt.isReached = true;
@@ -134,8 +134,6 @@ export class DialRace<Address, Connection> {
       } catch (error) {
         this.#reasons.add(timed.signal.aborted ? 'no answer in time' : reasonOf(error));
         if (!timed.signal.aborted || attempt.cancel.signal.aborted) break;
-      } finally {
-        timed.clear();
       }
     }
     return null;

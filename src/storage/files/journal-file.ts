@@ -108,9 +108,8 @@ export async function scanJournal(
   files: FileLayer,
   onRecord: (record: Uint8Array, offset: number) => void,
 ): Promise<ScannedJournal> {
-  const file = await files.open(path, 'read');
-  try {
-    const size = await file.size();
+  await using file = await files.open(path, 'read');
+      const size = await file.size();
     const salt = readHeader(path, await readExactly(file, 0, Math.min(journalHeaderBytes, size)));
     let end = journalHeaderBytes;
     let wantedBytes = 0;
@@ -145,9 +144,6 @@ export async function scanJournal(
       }
     }
     return { salt, end, tail: null };
-  } finally {
-    await file.close();
-  }
 }
 
 /**

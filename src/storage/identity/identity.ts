@@ -60,14 +60,10 @@ async function read(path: string): Promise<string | null> {
   const stats = await lstat(path).catch(nullIfMissing);
   if (stats === null) return null;
   if (!stats.isFile()) throw new IdentityDamagedError(path, 'the path is not a regular file');
-  const file = await open(path, constants.O_RDONLY);
-  try {
-    await makePrivate(path, file);
+  await using file = await open(path, constants.O_RDONLY);
+      await makePrivate(path, file);
     if ((await file.stat()).size > maxFileBytes) throw new IdentityDamagedError(path, 'the file is too long');
     return await file.readFile('latin1');
-  } finally {
-    await file.close();
-  }
 }
 
 async function makePrivate(path: string, file: FileHandle): Promise<void> {

@@ -82,9 +82,8 @@ export interface LoadedSeal {
 
 /** @throws LogDamagedError, NewerFormatError */
 export async function readSeal(path: string, files: FileLayer): Promise<LoadedSeal> {
-  const file = await files.open(path, 'read');
-  try {
-    const bytes = Buffer.alloc(2 * slotDistance);
+  await using file = await files.open(path, 'read');
+      const bytes = Buffer.alloc(2 * slotDistance);
     const length = await file.read(bytes, 0);
     const slots = [0, 1].map((slot) => {
       const at = slot * slotDistance;
@@ -92,9 +91,6 @@ export async function readSeal(path: string, files: FileLayer): Promise<LoadedSe
       return decode(path, bytes.subarray(at, at + slotBytes), at, slot);
     });
     return slots.reduce((newest, next) => (next.counter > newest.counter ? next : newest));
-  } finally {
-    await file.close();
-  }
 }
 
 const magic = 'RAFTSEAL';

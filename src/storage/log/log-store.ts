@@ -207,6 +207,10 @@ class SegmentedLogStore implements LogStore {
     return this.#closed;
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   async #finish(): Promise<void> {
     this.#space.close();
     await this.#group.close();

@@ -1,7 +1,7 @@
 import type { Clock } from '../../system/clock.ts';
 import type { FileLayer } from '../files/file-layer.ts';
-import type { LogWrite, SpaceState } from '../types.ts';
-import { openLogStore, type LogStoreOptions, type OpenedLog } from './log-store.ts';
+import type { LogStore, LogWrite, SpaceState } from '../types.ts';
+import { openLogStore, type LogStoreOptions } from './log-store.ts';
 
 export interface LogLocation {
   readonly logPath: string;
@@ -21,10 +21,6 @@ export async function writeLog(
   const onSpace = (space: SpaceState): void => {
     if (space === 'full') store.close().catch(() => undefined); // the write reports the failure
   };
-  const { store }: OpenedLog = await openLogStore(logPath, { ...logSizes, files, clock, onSpace });
-  try {
+  await using store: LogStore = (await openLogStore(logPath, { ...logSizes, files, clock, onSpace })).store;
     if (write !== null) await store.write(write);
-  } finally {
-    await store.close();
-  }
 }

@@ -102,7 +102,7 @@ class AgeCodec implements BackupCodec {
 
   async read(path: string, files: FileLayer): Promise<Uint8Array> {
     const { decrypter } = await this.#load();
-    const file = await files.open(path, 'read');
+    await using file = await files.open(path, 'read');
     try {
       const start = Buffer.alloc(maxHeaderBytes);
       await file.read(start, 0);
@@ -123,8 +123,6 @@ class AgeCodec implements BackupCodec {
     } catch (error) {
       if (isIoError(error)) throw error;
       throw error instanceof OtherKeyError ? lockedError(path) : damagedBackupError(path, 'it cannot be decrypted');
-    } finally {
-      await file.close();
     }
   }
 

@@ -102,12 +102,8 @@ export async function scanSnapshotFile(
   files: Pick<FileLayer, 'open'>,
   { decompress: doesDecompress, compression = threadPoolCompression }: ScanOptions,
 ): Promise<ScanResult> {
-  const file = await files.open(path, 'read');
-  try {
-    return await scan(path, file, doesDecompress, compression);
-  } finally {
-    await file.close();
-  }
+  await using file = await files.open(path, 'read');
+      return await scan(path, file, doesDecompress, compression);
 }
 
 async function scan(
@@ -199,17 +195,13 @@ export async function* readSnapshotData(
   compression = threadPoolCompression,
   arrival = completeFile,
 ): AsyncGenerator<Uint8Array> {
-  const file = await files.open(path, 'read');
-  try {
-    const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> =>
+  await using file = await files.open(path, 'read');
+      const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> =>
       decompressChunk(compression, stored, plainBytes);
     for await (const [, plain] of workAhead(storedChunks(path, file, id, arrival), plainOf)) {
       yield plain;
       release(plain);
     }
-  } finally {
-    await file.close();
-  }
 }
 
 interface StoredChunk {

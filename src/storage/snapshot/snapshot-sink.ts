@@ -137,6 +137,10 @@ class PartialFile implements SnapshotSink {
     return this.#closed;
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   async #close(): Promise<void> {
     await this.#file.close();
     // More bytes cannot repair a damaged file.

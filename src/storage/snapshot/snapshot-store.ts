@@ -110,28 +110,23 @@ class DirectorySnapshotStore implements SnapshotStore {
     if (second !== undefined) return;
     const { id } = only.snapshot;
     const path = this.#pathOf(id, only.path === this.#pathOf(id) ? 'copy.snapshot' : 'snapshot');
-    const source = await this.source(id);
-    try {
-      // Copy byte for byte, so that both files have the same ID.
+    await using source = await this.source(id);
+          // Copy byte for byte, so that both files have the same ID.
       await this.#create(path, async (file) => {
         for (let at = 0; at < id.bytes; at += copyChunkBytes)
           await file.write(await source.read(at, copyChunkBytes), at);
       });
-    } finally {
-      await source.close();
-    }
   }
 
   async #create(path: string, fill: (file: OpenFile) => Promise<unknown>): Promise<StoredSnapshot> {
     this.#writes += 1;
     const temporary = `${path}.${this.#writes}.tmp`;
     try {
-      const file = await this.#files.open(temporary, 'create');
-      try {
+      // Close the file before reading it back.
+{
+await using file = await this.#files.open(temporary, 'create');
         await fill(file);
         await file.sync();
-      } finally {
-        await file.close();
       }
       const snapshot = await verify(temporary, this.#files, { decompress: true, compression: this.#compression });
       await this.#install(temporary, { path, snapshot });
@@ -162,6 +157,9 @@ class DirectorySnapshotStore implements SnapshotStore {
         return bytes.subarray(0, await file.read(bytes, offset));
       },
       close: () => (closed ??= close()),
+[Symbol.asyncDispose]() {
+return this.close();
+},
     };
   }
 

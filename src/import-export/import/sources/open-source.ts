@@ -4,7 +4,7 @@ import { listArchive } from './source-archive.ts';
 import { markdownExtension, type SourceFiles } from './source-files.ts';
 import { listFolder, listOneFile } from './source-folder.ts';
 
-/** Lists a folder, a text file or a ZIP file. The caller must close the result. Throws ApiError or system errors. */
+/** Lists a folder, a text file or a ZIP file. The caller must dispose of the result. Throws ApiError or system errors. */
 export async function openSource(path: string): Promise<SourceFiles> {
   if (!(await stat(path)).isFile()) return listFolder(path);
   if (/\.[ct]sv$/i.test(path))

@@ -19,11 +19,11 @@ export const maxEntries = 100_000;
  * The regular files in a folder or archive that is being imported. Paths are relative and use `/`. Links are resolved
  * against this list rather than the file system, so a note cannot make the import read any other file.
  */
-export class SourceFiles {
+export class SourceFiles implements AsyncDisposable {
   readonly files: ReadonlyMap<string, SourceFile>;
   /** Reports skipped files, and names whose encoding was guessed. */
   readonly remarks: readonly ImportRemark[];
-  readonly close: () => Promise<void>;
+  readonly [Symbol.asyncDispose]: () => Promise<void>;
   readonly #byPath = new Map<string, string>();
   /** The files with each base name, shallowest first. */
   readonly #byName = new Map<string, { readonly file: string; readonly key: string }[]>();
@@ -38,7 +38,7 @@ export class SourceFiles {
     depths.sort((a, b) => a.depth - b.depth || (a.entry[0] < b.entry[0] ? -1 : 1));
     this.files = new Map(depths.map(({ entry }) => entry));
     this.remarks = remarks;
-    this.close = close;
+    this[Symbol.asyncDispose] = close;
     for (const file of this.files.keys()) {
       const key = keyOf(file);
       if (!this.#byPath.has(key)) this.#byPath.set(key, file);

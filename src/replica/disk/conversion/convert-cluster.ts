@@ -63,8 +63,7 @@ async function writeNotes(
   }
   if (problems.length > 0) return await makeDirectoryDurably(join(to, 'log'), files);
 
-  const { store } = await openLogStore(join(to, 'log'), { ...logSizes, files });
-  try {
+  await using store = (await openLogStore(join(to, 'log'), { ...logSizes, files })).store;
     await store.write({
       resetTo: index > 0 ? { index, term } : null,
       truncateFrom: null,
@@ -72,9 +71,6 @@ async function writeNotes(
       hardState: { ...hardState, term: asTerm(Math.max(hardState.term, last.term)), commitIndex: index },
       mustSync: true,
     });
-  } finally {
-    await store.close();
-  }
 }
 
 function withoutVoters({ configuration, last }: LegacyCluster, index: number): ConfigurationEntry {
