@@ -18,8 +18,11 @@ const commands = [
 const isInElectron = 'electron' in process.versions;
 /** These start other programs, or must outlive signals that Electron handles itself. */
 const unavailable = isInElectron ? ['check', 'demo', 'member'] : [];
-/** npm only warns when it installs a tarball on an old Node. The fallback Electron has Node 24, and the Wine tests 22. */
-const isNodeTooOld = Number.parseInt(process.versions.node) < 22;
+/**
+ * npm only warns when it installs a tarball on an old Node. The version number alone cannot tell, because the fallback
+ * Electron has Node 24 with a newer V8, and the Wine tests add the missing methods to Node 22.
+ */
+const isNodeTooOld = !('getOrInsert' in Map.prototype);
 
 const usage = `${appUsage}
        raftpad COMMAND [ARGUMENTS]      see raftpad COMMAND --help

@@ -16,7 +16,7 @@ export function wordLists(): Plugin {
     load: {
       filter: { id: new RegExp(`${moduleName}$`) },
       async handler() {
-        const lists = (await readWordLists()).map((list) => Buffer.from(list).toString('base64'));
+        const lists = (await readWordLists()).map((list) => list.toBase64());
         return `export const wordLists = ${JSON.stringify(lists)};`;
       },
     },

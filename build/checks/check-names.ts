@@ -13,7 +13,7 @@ function duplicateTypes(): string[] {
   const filesOf = new Map<string, string[]>();
   for (const file of globSync('src/**/*.ts', { cwd: projectDirectory, exclude: ['src/wire/generated'] })) {
     for (const [, name = ''] of read(file).matchAll(/^export (?:abstract )?(?:interface|type|class) (\w+)/gm)) {
-      filesOf.set(name, [...(filesOf.get(name) ?? []), file]);
+      filesOf.getOrInsert(name, []).push(file);
     }
   }
   return [...filesOf]

@@ -36,8 +36,7 @@ function graphOf(imports: readonly FileImport[]): Graph {
     const [from, to] = [each.from.split('/'), each.to.split('/')];
     const depth = from.findIndex((name, index) => name !== to[index]) + 1;
     const source = from.slice(0, depth).join('/');
-    const targets = graph.get(source) ?? new Map<string, FileImport>();
-    graph.set(source, targets.set(to.slice(0, depth).join('/'), each));
+    graph.getOrInsertComputed(source, () => new Map()).set(to.slice(0, depth).join('/'), each);
   }
   return graph;
 }

@@ -21,8 +21,7 @@ export class GroupAlerts {
   }
 
   of(folder: GroupFolder): Alerts {
-    const alerts = this.#alerts.get(folder) ?? this.#create(folder);
-    this.#alerts.set(folder, alerts);
+    const alerts = this.#alerts.getOrInsertComputed(folder, () => this.#create(folder));
     alerts.projectorChanged(this.#isProjecting);
     return alerts;
   }

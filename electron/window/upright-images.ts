@@ -6,7 +6,7 @@ import { turnedImage, uprightImage, type Embed, type ServedImage } from '../../s
 
 const embed: Embed = ({ type, bytes }) =>
   Promise.resolve(
-    `data:${type};base64,${Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64')}`,
+    `data:${type};base64,${bytes.toBase64()}`,
   );
 
 export function imageForScreen(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<ServedImage> {

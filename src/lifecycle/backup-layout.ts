@@ -119,10 +119,9 @@ export async function listShelf(store: string, shelf: string, files: FileLayer):
   for (const name of await listIfPresent(join(store, shelf), files)) {
     const [, id, counter] = /^\.?([0-9a-f]{32})(?:.*\.unused-([0-9a-z]+))?/.exec(name) ?? [];
     if (id === undefined) continue;
-    const entry = found.get(id) ?? { copies: [], marks: [] };
+    const entry = found.getOrInsert(id, { copies: [], marks: [] });
     if (counter === undefined) entry.copies.push(join(shelf, name));
     else entry.marks.push({ path: join(shelf, name), counter: parseInt(counter, 36) });
-    found.set(id, entry);
   }
   return found;
 }

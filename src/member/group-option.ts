@@ -59,7 +59,7 @@ export async function rejectInviteOfLaterEpoch(
 ): Promise<void> {
   const invitation = readInvitation(link);
   const { publicKey } = await inviteKey(invitation.secret, invitation.clusterId, invitation.inviter.member);
-  const id = Buffer.from(inviteIdOf(publicKey.raw, invitation)).toString('hex');
+  const id = inviteIdOf(publicKey.raw, invitation).toHex();
   const mayBeOld = (): boolean => {
     const invites = lifecycle.readyCluster?.parts.notes.invites();
     // If the invite table is full, this invite may have been evicted from it.

@@ -14,6 +14,7 @@ import { step, story } from '../support/story.ts';
 import { wineEnvironment } from './support/windows-node.ts';
 
 const folder = process.env['RAFTPAD_WINDOWS_NODE'] ?? '';
+const builtIns = path.join(import.meta.dirname, 'support', 'newer-built-ins.cjs');
 const startScript = path.join(import.meta.dirname, 'support', 'windows-start.cjs');
 
 /** Returns a command prefix that runs a Node.js script under Wine. */
@@ -21,7 +22,7 @@ function onWindows(environment: Readonly<Record<string, string | undefined>> = {
   const { WINEPREFIX, WINEDEBUG, NODE_SKIP_PLATFORM_CHECK } = wineEnvironment(folder);
   const variables = { WINEPREFIX, WINEDEBUG, NODE_SKIP_PLATFORM_CHECK, DISPLAY: '', ...environment };
   const settings = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
-  return ['env', ...settings, 'wine', path.join(folder, 'node.exe'), startScript];
+  return ['env', ...settings, 'wine', path.join(folder, 'node.exe'), '--require', builtIns, startScript];
 }
 
 /** Returns a function that runs the CLI under Wine against the member in `data`, and resolves with its output. */

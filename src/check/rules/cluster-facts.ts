@@ -101,9 +101,7 @@ export class ClusterFacts {
 
   inTerm(id: number, term: number): TermFacts {
     const key = term * this.ids.length + id;
-    let facts = this.#terms.get(key);
-    if (facts === undefined) this.#terms.set(key, (facts = new TermFacts()));
-    return facts;
+    return this.#terms.getOrInsertComputed(key, () => new TermFacts());
   }
 
   /** Returns the persisted log, starting at index 1. */

@@ -51,8 +51,7 @@ export class Guarantees {
       const index = keptEntries + offset + 1;
       const key = `${index}/${term}`;
       const own = { by: me, command, previousTerm: termAt(log, index - 1) };
-      const first = this.#entries.get(key) ?? own;
-      this.#entries.set(key, first);
+      const first = this.#entries.getOrInsert(key, own);
       if (first.command === command && first.previousTerm === own.previousTerm) continue;
       const other = first.by === me ? 'an earlier log of the same server' : `the log of ${serverNameOf(first.by)}`;
       const difference =
@@ -84,8 +83,7 @@ export class Guarantees {
     for (const { index, command, isSnapshot } of applied) {
       this.#facts.server(me).lastApplied = index;
       if (isSnapshot) continue;
-      const first = this.#applied.get(index) ?? { by: me, command };
-      this.#applied.set(index, first);
+      const first = this.#applied.getOrInsert(index, { by: me, command });
       if (first.command === command) continue;
       const [own, other] = [command, first.command].map(describeCommand);
       yield [

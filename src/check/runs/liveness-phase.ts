@@ -184,12 +184,7 @@ function mostFrequent(all: readonly CheckedBreach[]): CheckedBreach | null {
 }
 
 function largestGroup(items: readonly CheckedBreach[], keyOf: (item: CheckedBreach) => string): CheckedBreach[] {
-  const groups = new Map<string, CheckedBreach[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item)) ?? [];
-    group.push(item);
-    groups.set(keyOf(item), group);
-  }
+  const groups = Map.groupBy(items, keyOf);
   return [...groups.values()].sort((a, b) => b.length - a.length)[0] ?? [];
 }
 

@@ -41,7 +41,7 @@ function matchesOf(pattern: string): string[] {
 
 function namesLike(pattern: string, folder: string): string[] {
   if (!wildcard.test(pattern)) return [pattern];
-  const literal = pattern.replace(/[$()+.[\\\]^{|}]/g, '\\$&');
+  const literal = pattern.replace(/[^*?]+/g, (text) => RegExp.escape(text));
   const source = literal.replaceAll('*', '.*').replaceAll('?', '.');
   const expression = new RegExp(`^${source}$`, process.platform === 'win32' ? 'iu' : 'u');
   const isHidden = (name: string): boolean => name.startsWith('.') && !pattern.startsWith('.');

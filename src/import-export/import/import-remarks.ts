@@ -10,8 +10,7 @@ export class ImportRemarks {
   #omitted = 0;
 
   add({ kind, file, detail }: ImportRemark): void {
-    const ofKind = this.#byKind.get(kind) ?? new Map<string, ImportRemark>();
-    this.#byKind.set(kind, ofKind);
+    const ofKind = this.#byKind.getOrInsertComputed(kind, () => new Map());
     // Clone it, because a substring would keep the whole note in memory.
     const short = detail === undefined ? {} : { detail: structuredClone(detail.slice(0, maxDetailLength)) };
     const key = `${file}\0${short.detail ?? ''}`;

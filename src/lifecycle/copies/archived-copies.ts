@@ -104,9 +104,7 @@ export class ArchivedCopies {
    * ApiError.
    */
   delete(copy: string): Promise<string | null> {
-    const deleting = this.#deleting.get(copy) ?? this.#delete(copy).finally(() => this.#deleting.delete(copy));
-    this.#deleting.set(copy, deleting);
-    return deleting;
+    return this.#deleting.getOrInsertComputed(copy, () => this.#delete(copy).finally(() => this.#deleting.delete(copy)));
   }
 
   async #delete(copy: string): Promise<string | null> {

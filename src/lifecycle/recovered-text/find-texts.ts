@@ -191,7 +191,7 @@ class PresentTexts {
     this.#notes = notes;
     for (const { note } of notes.notes((each) => archived.document(each) === null)) {
       const length = notes.document(note)?.text.length ?? 0;
-      this.#byLength.set(length, [...(this.#byLength.get(length) ?? []), note]);
+      this.#byLength.getOrInsert(length, []).push(note);
     }
   }
 

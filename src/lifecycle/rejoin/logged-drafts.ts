@@ -17,7 +17,7 @@ export function draftsLoggedAfter(index: number, entries: readonly LogEntry[]): 
     if (command?.type !== 'merge-note') continue;
     const whole = staged.add(command, entry);
     const delta = whole === null || typeof whole === 'string' ? null : decodeNoteDelta(whole.data);
-    if (delta !== null) drafts.set(command.note, [...(drafts.get(command.note) ?? []), delta]);
+    if (delta !== null) drafts.getOrInsert(command.note, []).push(delta);
   }
   return drafts;
 }

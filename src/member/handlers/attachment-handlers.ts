@@ -21,8 +21,7 @@ export function attachmentHandlers({
     },
     'images.addPiece': async (piece, client) => {
       const { attachments } = lifecycle.requireCluster().parts;
-      const pieces = imagePieces.get(client) ?? new ImageAssembler();
-      imagePieces.set(client, pieces);
+      const pieces = imagePieces.getOrInsertComputed(client, () => new ImageAssembler());
       const content = pieces.add(client, piece);
       return { name: content && (await attachments.addImage(content)).name };
     },

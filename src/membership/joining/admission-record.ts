@@ -151,9 +151,9 @@ function decode(bytes: Uint8Array): RecordedAdmissions {
     const wire = raftpad.SignedAdmissions.decode(bytes);
     const guests = wire.guests.map(({ member, invite, hasJoined, isObserver, usedInvites }) => ({
       member: memberId(member, 'guest.member'),
-      invite: Buffer.from(required(invite, 'guest.invite')).toString('hex'),
+      invite: required(invite, 'guest.invite').toHex(),
       hasJoined: hasJoined === true,
-      usedInvites: usedInvites.map((used) => Buffer.from(used).toString('hex')),
+      usedInvites: usedInvites.map((used) => used.toHex()),
       ...(isObserver === true ? { isObserver } : {}),
     }));
     const mergedEpochs = wire.mergedEpochs.map(({ epoch = 0, index = 0, lastTerm = 0, lastIndex = 0 }) => ({

@@ -52,7 +52,7 @@ export class PlainMerge {
         const versions = [...first, ...quotes.slice(0, i).flatMap((quote) => quote.second)];
         // Merges never write longer versions, and the cap bounds the comparisons for each quoted line.
         const above = versions.slice(0, maxLinesInPassage).map(({ text }) => text);
-        for (const { id } of second) this.quoted.set(id, [...(this.quoted.get(id) ?? []), ...above]);
+        for (const { id } of second) this.quoted.getOrInsert(id, []).push(...above);
       }
     }
   }

@@ -150,13 +150,10 @@ export class WordFlows {
   }
 
   #flowOf(place: LinePlace, side: Side): Flow {
-    let flow = this.#flows[side].get(place);
-    if (flow === undefined) {
+    return this.#flows[side].getOrInsertComputed(place, () => {
       const [before, after] = [WordBag.of(place.base ?? ''), WordBag.of(textOn(place, side))];
-      flow = { lost: before.without(after), gained: after.without(before) };
-      this.#flows[side].set(place, flow);
-    }
-    return flow;
+return { lost: before.without(after), gained: after.without(before) };
+});
   }
 
   #indexIn(order: readonly LinePlace[], place: LinePlace): number | undefined {

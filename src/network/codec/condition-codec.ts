@@ -54,5 +54,5 @@ export function conditionFromWire({
 function ageFromWire({ invite, ageMs }: raftpad.Condition['inviteAges'][number]): InviteAge {
   const id = required(invite, 'age.invite');
   if (id.byteLength !== inviteIdBytes) throw new DecodeError('age.invite has the wrong length');
-  return { invite: Buffer.from(id).toString('hex'), ageMs: wholeNumber(ageMs, 'age.ageMs') };
+  return { invite: id.toHex(), ageMs: wholeNumber(ageMs, 'age.ageMs') };
 }

@@ -56,8 +56,7 @@ function entryToWire(entry: LogEntry, proposers: Map<MemberId, number>): raftpad
       return { index, term, noOp: {} };
     case 'command': {
       const { member, sequence, payload } = entry;
-      const proposer = proposers.get(member) ?? proposers.size;
-      proposers.set(member, proposer);
+      const proposer = proposers.getOrInsert(member, proposers.size);
       return { index, term, command: { proposer, sequence, payload } };
     }
     case 'configuration': {

@@ -132,7 +132,7 @@ function invitationFromWire(body: Uint8Array): Invitation {
   const wire = raftpad.InviteLink.decode(body, { limits });
   const clusterId = ofLength(wire.clusterId, clusterIdBytes, 'clusterId');
   return {
-    clusterId: Buffer.from(clusterId).toString('hex'),
+    clusterId: clusterId.toHex(),
     clusterName: text(wire.clusterName, fieldLimits.nameLength, 'clusterName'),
     secret: new Uint8Array(ofLength(wire.secret, inviteBytes.secret, 'secret')),
     inviter: laptopFromWire(required(wire.inviter, 'inviter')),

@@ -165,8 +165,7 @@ export class RelayProtocol {
     // Bound the write buffer, because a neighbour could send acknowledgements without ever extending this stream's
     // window.
     stream.maxWriteBufferLength = 2 * networkLimits.relayWindowBytes;
-    const lane = this.#lanes.get(connection) ?? new RelayScheduler(() => ping(connection));
-    this.#lanes.set(connection, lane);
+    const lane = this.#lanes.getOrInsertComputed(connection, () => new RelayScheduler(() => ping(connection)));
     return { neighbour: asMemberId(connection.remotePeer.toString()), stream, lane };
   }
 

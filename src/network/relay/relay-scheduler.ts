@@ -35,9 +35,8 @@ export class RelayScheduler {
 
   /** Returns false if some of the data had to be queued, in which case `onSent` is called once it has all been sent. */
   send(stream: LaneStream, data: Uint8Array | Uint8ArrayList, onSent?: () => void): boolean {
-    const waiting = this.#waiting.get(stream) ?? { bytes: new Uint8ArrayList() };
+    const waiting = this.#waiting.getOrInsertComputed(stream, () => ({ bytes: new Uint8ArrayList() }));
     waiting.bytes.append(data);
-    this.#waiting.set(stream, waiting);
     this.#takeTurns();
     if (!this.#waiting.has(stream)) return true;
     waiting.onSent = onSent;

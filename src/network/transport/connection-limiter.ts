@@ -183,8 +183,7 @@ export class ConnectionLimiter implements ConnectionGater {
         this.#idleSince.delete(connection);
         continue;
       }
-      const sinceMs = this.#idleSince.get(connection) ?? nowMs;
-      this.#idleSince.set(connection, sinceMs);
+      const sinceMs = this.#idleSince.getOrInsert(connection, nowMs);
       if (nowMs - sinceMs > idleMs) connection.abort(new Error('idle connection of a stranger'));
     }
   }

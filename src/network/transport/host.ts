@@ -368,8 +368,7 @@ class LibP2PHost implements Host {
     };
     for (let force = use === 'dedicated'; ; force = true) {
       const connection = await dialer.dial(address, { signal, force, onProgress });
-      const actualUse = this.#uses.get(connection) ?? use;
-      this.#uses.set(connection, actualUse);
+      const actualUse = this.#uses.getOrInsert(connection, use);
       if (actualUse === use) return connection;
     }
   }

@@ -28,7 +28,7 @@ export class OriginalLines {
     for (const line of lines) {
       for (const context of contextsOf(line, text).filter((each) => !contexts.has(each))) {
         contexts.add(context);
-        this.#holders.set(context, (this.#holders.get(context) ?? new Map<NoteId, string>()).set(note, line.key));
+        this.#holders.getOrInsertComputed(context, () => new Map()).set(note, line.key);
       }
     }
     if (contexts.size > 0) this.#contexts.set(note, contexts);

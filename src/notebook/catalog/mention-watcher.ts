@@ -256,10 +256,7 @@ const knownParts = new WeakMap<Text, string>();
  * branch is rescanned after an edit.
  */
 function addressingParts(text: Text): string {
-  const parts =
-    knownParts.get(text) ?? (text.children?.map(addressingParts) ?? text.toJSON().map(addressingPart)).join('');
-  knownParts.set(text, parts);
-  return parts;
+  return knownParts.getOrInsertComputed(text, () => (text.children?.map(addressingParts) ?? text.toJSON().map(addressingPart)).join(''));
 }
 
 function addressingPart(line: string): string {

@@ -87,8 +87,7 @@ export class NoteIndex {
   async withExactTag(key: string): Promise<SearchableNote[]> {
     const candidates: SearchableNote[] = [];
     const spelling = new RegExp(key.replace(/\W/g, '.'), 'i');
-    const without = this.#withoutTag.get(key) ?? new WeakSet<Text>();
-    this.#withoutTag.set(key, without);
+    const without = this.#withoutTag.getOrInsertComputed(key, () => new WeakSet());
     await runInSlices(this.#options.clock, localTexts(this.#options).values(), sliceMs, {
       each: (note) => {
         const { text } = note;
@@ -135,8 +134,7 @@ export class NoteIndex {
       if (tags.length === (colours?.size ?? 0)) withoutFolder.push({ note, tags });
       for (const [tag, name] of counted) {
         if (colours?.has(tag) !== true || countsColour(tag)) folders.add(tag);
-        const branch = branches.get(tag) ?? { tag, name, notes: 0, children: [] };
-        branches.set(tag, branch);
+        const branch = branches.getOrInsert(tag, { tag, name, notes: 0, children: [] });
         branch.notes += 1;
         // The displayed spelling must not depend on which note was changed last.
         if (name < branch.name) branch.name = name;

@@ -129,7 +129,7 @@ class NotesByKey {
       this.#notes.get(key)?.delete(note);
       if (this.#notes.get(key)?.size === 0) this.#notes.delete(key);
     }
-    for (const key of keys) this.#notes.set(key, (this.#notes.get(key) ?? new Set<NoteId>()).add(note));
+    for (const key of keys) this.#notes.getOrInsertComputed(key, () => new Set()).add(note);
     if (keys.length === 0) this.#keys.delete(note);
     else this.#keys.set(note, keys);
   }

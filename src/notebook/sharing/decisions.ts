@@ -61,8 +61,7 @@ export class Decisions {
   take(heard: readonly SharingDecision[], origin: DecisionOrigin = 'here'): void {
     const decisions: SharingDecision[] = [];
     for (const decision of heard) {
-      const ofLink = this.#byLink.get(decision.visit) ?? new Map<NoteId, SharingDecision>();
-      this.#byLink.set(decision.visit, ofLink);
+      const ofLink = this.#byLink.getOrInsertComputed(decision.visit, () => new Map());
       const known = ofLink.get(decision.note);
       if (known === undefined ? ofLink.size >= maxNotesOfLink : rankOf(decision) <= rankOf(known)) continue;
       ofLink.set(decision.note, decision);

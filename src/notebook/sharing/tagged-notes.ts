@@ -57,9 +57,7 @@ export class TaggedNotes {
    * keystroke.
    */
   readerOf(session: LocalNote): TagReader {
-    const reader = this.#readers.get(session) ?? new TagReader();
-    this.#readers.set(session, reader);
-    return reader;
+    return this.#readers.getOrInsertComputed(session, () => new TagReader());
   }
 
   /** Returns which of `tags` occur in `text`, a version of this note. Must be called within `reading`. */

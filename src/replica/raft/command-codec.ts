@@ -323,7 +323,7 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
     return {
       type: 'digest-report',
       mark: wholeNumber(wire.digestReport.mark, 'report.mark'),
-      digest: Buffer.from(digest).toString('hex'),
+      digest: digest.toHex(),
     };
   }
   if (wire.nameCluster) return { type: 'name-cluster', name: text(wire.nameCluster.name, shortText, 'cluster.name') };
@@ -377,7 +377,7 @@ function withheldFromWire(wire: raftpad.WithholdLines): WithheldLines {
 }
 
 function inviteIdFrom({ invite }: { readonly invite?: Uint8Array | undefined }): { readonly invite: string } {
-  return { invite: Buffer.from(required(invite, 'invite')).toString('hex') };
+  return { invite: required(invite, 'invite').toHex() };
 }
 
 function dateMark({ dated }: { readonly dated?: boolean }): { readonly dated?: true } {

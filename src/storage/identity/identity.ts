@@ -80,7 +80,7 @@ async function makePrivate(path: string, file: FileHandle): Promise<void> {
 }
 
 function format(key: Uint8Array): string {
-  const body = `raftpad identity ${formatVersion}\n${Buffer.from(key).toString('base64')}\n`;
+  const body = `raftpad identity ${formatVersion}\n${key.toBase64()}\n`;
   return `${body}${checksum(body)}\n`;
 }
 

@@ -51,8 +51,7 @@ export class DraftLink {
 
   pack(note: NoteId, { note: version, findings }: VersionWithFindings): PackedVersion {
     const base = this.#sent.get(note);
-    const whole = encodings.get(version) ?? encodeDraft(version);
-    encodings.set(version, whole);
+    const whole = encodings.getOrInsertComputed(version, () => encodeDraft(version));
     this.#sent.set(note, { id: versionId(version.vector), bytes: whole });
     const bytes = new ByteWriter();
     writeFindings(bytes, findings);

@@ -34,8 +34,7 @@ export class MergeStarvationGuard {
 
   lostRace(note: NoteId, proposer: EditorId, nowMs: number): void {
     if ((this.#holderOf(note, nowMs) ?? proposer) !== proposer) return;
-    const race: Race = this.#races.get(note) ?? { losses: new Map(), turn: null };
-    this.#races.set(note, race);
+    const race = this.#races.getOrInsert(note, { losses: new Map(), turn: null });
     const { shortest, longest } = editTiming.rightOfWayMs;
     const last = race.losses.get(proposer);
     const attemptMs = Math.abs(nowMs - (last?.atMs ?? -Infinity));

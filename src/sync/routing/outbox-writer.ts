@@ -235,9 +235,7 @@ export class OutboxWriter {
   }
 
   #keysOf(note: NoteId): Set<string> {
-    const keys = this.#keys.get(note) ?? new Set();
-    this.#keys.set(note, keys);
-    return keys;
+    return this.#keys.getOrInsertComputed(note, () => new Set());
   }
 }
 

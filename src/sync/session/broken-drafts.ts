@@ -35,7 +35,7 @@ function recordsByNote(entries: OutboxEntries): Map<NoteId, NumberedRecords> {
   for (const [key, record] of entries) {
     const [note = '', kind, number] = key.split('/');
     if (kind === 'draft')
-      notes.set(note, (notes.get(note) ?? new Map<number, Uint8Array>()).set(Number(number), record));
+      notes.getOrInsertComputed(note, () => new Map()).set(Number(number), record);
   }
   return notes;
 }

@@ -76,7 +76,7 @@ export function* placeVersions(
   const own = destination.versions;
   const positions = new Map<string, number[]>();
   for (const [at, version] of own.entries())
-    positions.set(originKey(version), [...(positions.get(originKey(version)) ?? []), at]);
+    positions.getOrInsert(originKey(version), []).push(at);
   const arrivals = own.flatMap((version, at) => (destination.isArrival(version) ? { at, atMs: version.atMs } : []));
   const textBefore = (at: number): Text => own[at]?.before ?? destination.text;
 

@@ -113,7 +113,7 @@ async function afterRenaming(parts: SharingPreviewParts, from: string, to: strin
     const becomesShared = (name: string): boolean => isWithin(name, from) && isWithin(renamedTag(name, from, to), tag);
     const texts = await parts.sharing.redactions.allForTags(parts.sharing.tagged.textsOf());
     for (const { note } of await parts.noteIndex.withTags((tags) => tags.some(becomesShared), texts))
-      gained.set(note, [...(gained.get(note) ?? []), tag]);
+      gained.getOrInsert(note, []).push(tag);
   }
   return [...gained].flatMap(([note, tags]) => changed(parts, note, tags));
 }

@@ -18,6 +18,6 @@ export class VisitorFiles {
     if (stripped === null) return attachments.readPiece(name, offset);
     const end = offset + attachmentLimits.pieceBytes;
     if (end >= stripped.length) this.#current = null;
-    return { content: Buffer.from(stripped.subarray(offset, end)).toString('base64'), bytes: stripped.length };
+    return { content: stripped.subarray(offset, end).toBase64(), bytes: stripped.length };
   }
 }

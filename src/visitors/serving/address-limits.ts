@@ -36,8 +36,7 @@ export class AddressLimits {
     for (const [address, { sockets, untilMs }] of this.#uses)
       if (sockets.size === 0 && untilMs <= nowMs) this.#uses.delete(address);
     const address = socket.remoteAddress ?? '';
-    const use = this.#uses.get(address) ?? { sockets: new Set(), requests: 0, untilMs: 0 };
-    this.#uses.set(address, use);
+    const use = this.#uses.getOrInsert(address, { sockets: new Set(), requests: 0, untilMs: 0 });
     this.#useOfSocket.set(socket, use);
     use.sockets.add(socket);
     socket.once('close', () => use.sockets.delete(socket));

@@ -96,8 +96,7 @@ export class PageFiles {
   }
 
   #assetsOf(page: PageName): Promise<string[]> {
-    const names = this.#assetNames.get(page) ?? readdir(join(this.#root, page, 'assets'));
-    this.#assetNames.set(page, names);
+    const names = this.#assetNames.getOrInsertComputed(page, () => readdir(join(this.#root, page, 'assets')));
     return names.catch(() => {
       this.#assetNames.delete(page);
       return [];
@@ -115,9 +114,7 @@ export class PageFiles {
         return null;
       }
     };
-    const file = this.#files.get(path) ?? read();
-    this.#files.set(path, file);
-    return file;
+    return this.#files.getOrInsertComputed(path, read);
   }
 }
 

@@ -86,8 +86,7 @@ export class ComparedDetails {
   }
 
   #sign(key: string, spelling: string, side: DetailSide): string {
-    const sign = this.#signsByKey.get(key) ?? String.fromCodePoint(firstSign + (this.#signsByKey.size % signCount));
-    this.#signsByKey.set(key, sign);
+    const sign = this.#signsByKey.getOrInsertComputed(key, () => String.fromCodePoint(firstSign + (this.#signsByKey.size % signCount)));
     this.#spellings[side].set(sign, spelling);
     return sign;
   }

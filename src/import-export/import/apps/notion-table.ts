@@ -125,7 +125,7 @@ class Namesakes {
 
   #add(file: string, properties: ReadonlySet<string>): void {
     this.#left.set(file, properties);
-    for (const each of properties) this.#byProperty.set(each, (this.#byProperty.get(each) ?? new Set()).add(file));
+    for (const each of properties) this.#byProperty.getOrInsertComputed(each, () => new Set()).add(file);
   }
 }
 

@@ -42,9 +42,7 @@ export class SourceFiles implements AsyncDisposable {
     for (const file of this.files.keys()) {
       const key = keyOf(file);
       if (!this.#byPath.has(key)) this.#byPath.set(key, file);
-      const namesakes = this.#byName.get(posix.basename(key)) ?? [];
-      this.#byName.set(posix.basename(key), namesakes);
-      namesakes.push({ file, key });
+      this.#byName.getOrInsert(posix.basename(key), []).push({ file, key });
     }
   }
 

@@ -51,7 +51,7 @@ export function decodeOpenInvites(register: Uint8Array, nowMs: number): Invite[]
     const [publicKey] = fields.all(1);
     const durationMs = Math.min(fields.number(4) - nowMs, limits.inviteMs);
     if (publicKey === undefined || fields.number(5) !== openState || durationMs <= 0) return [];
-    const id = Buffer.from(inviteIdOf(publicKey)).toString('hex');
+    const id = inviteIdOf(publicKey).toHex();
     return [{ id, publicKey, inviter: fields.text(2), durationMs, state: { type: 'open' } }];
   });
 }

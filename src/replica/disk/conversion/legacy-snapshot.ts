@@ -113,7 +113,7 @@ function readEdit(record: ByteReader, editors: readonly string[]): LegacyEdit {
 }
 
 function readId(reader: ByteReader): string {
-  return Buffer.from(reader.bytes(16)).toString('hex');
+  return reader.bytes(16).toHex();
 }
 
 /** Splits a stream of arbitrary chunks into blocks, which the caller may retain. */

@@ -34,8 +34,7 @@ export class CausalEventMerger {
 
   /** Adds a member's next events. Their times must already be converted to this laptop's clock. */
   add(member: string, lines: readonly TraceLine[]): void {
-    const queue = this.#queues.get(member) ?? { lines: [], next: 0, sent: new Set<number>() };
-    this.#queues.set(member, queue);
+    const queue = this.#queues.getOrInsert(member, { lines: [], next: 0, sent: new Set<number>() });
     queue.lines = [...queue.lines.slice(queue.next), ...lines];
     queue.next = 0;
   }

@@ -127,11 +127,7 @@ type Event = RecordedEvent['event'];
 
 /** @param names the index of each member mentioned so far. New ones are added. */
 function eventToWire(event: Event, names: Map<string, number>): raftpad.TracedEvent {
-  const position = (member: string): number => {
-    const found = names.get(member) ?? names.size;
-    names.set(member, found);
-    return found;
-  };
+  const position = (member: string): number => names.getOrInsert(member, names.size);
   const roleToWire = ({ role, term, leader }: Pick<Extract<Event, { type: 'role' }>, 'role' | 'term' | 'leader'>) => ({
     role: roles[role],
     term,
