@@ -18,7 +18,7 @@ export class PlainMerge {
   readonly histories: LineHistories;
   readonly lines: PerSide<readonly StampedLine[]>;
   /** The lines of the second versions from earlier merges, each with the texts of the versions above it. */
-  readonly quoted = new Map<LineId, readonly string[]>();
+  readonly quoted = new Map<LineId, string[]>();
   readonly aligned = new Map<LineId, AlignedLine>();
   #tags: PerSide<TagsByLine> | undefined;
 

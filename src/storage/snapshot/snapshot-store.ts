@@ -146,20 +146,19 @@ await using file = await this.#files.open(temporary, 'create');
     const file = await this.#files.open(path, 'read');
     this.#sources.set(path, (this.#sources.get(path) ?? 0) + 1);
     let closed: Promise<void> | null = null;
-    const close = async (): Promise<void> => {
+    const release = async (): Promise<void> => {
       await file.close();
       this.#sources.set(path, (this.#sources.get(path) ?? 1) - 1);
       await this.#removeObsolete();
     };
+    const close = (): Promise<void> => (closed ??= release());
     return {
       read: async (offset, length) => {
         const bytes = new Uint8Array(length);
         return bytes.subarray(0, await file.read(bytes, offset));
       },
-      close: () => (closed ??= close()),
-[Symbol.asyncDispose]() {
-return this.close();
-},
+      close,
+[Symbol.asyncDispose]: close,
     };
   }
 

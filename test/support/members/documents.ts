@@ -47,6 +47,7 @@ export function testDocuments(options: TestDocumentsOptions): { documents: Docum
       rewrite: () => Promise.resolve(),
       cached: () => write(ignore),
       close: () => Promise.resolve(),
+      [Symbol.asyncDispose]: () => Promise.resolve(),
     },
     appliedFile: { write: () => Promise.resolve() },
     unsent: new Map(),

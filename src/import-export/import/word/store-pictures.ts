@@ -18,7 +18,7 @@ export async function storePictures(
   destination: AttachmentDestination,
   signal?: AbortSignal,
 ) {
-  const archive = await listEntries(path);
+  await using archive = await listEntries(path);
   const remarks = new ImportRemarks();
   const attachments = new ImportedAttachments(archive, remarks);
 
@@ -40,11 +40,7 @@ export async function storePictures(
     return turned ?? part;
   }
 
-  try {
     const texts: string[] = [];
     for (const text of pending.texts) texts.push(await withStoredPictures(text, store));
     return { texts, ...attachments.counts(), ...remarks.list() };
-  } finally {
-    await archive.close();
-  }
 }

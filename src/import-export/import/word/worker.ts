@@ -64,8 +64,8 @@ async function rejectOtherFormats(path: string): Promise<void> {
 
 async function documentAt(path: string): Promise<WordDocument> {
   try {
-    const archive = await listEntries(path);
-    return await readDocument(archive.files).finally(archive.close);
+    await using archive = await listEntries(path);
+    return await readDocument(archive.files);
   } catch (error) {
     // This says nothing about the document itself.
     if (isIoError(error)) throw error;
