@@ -68,7 +68,8 @@ export class ReadableText {
   runsOf({ from, to }: TextRange): StyledRun[] {
     const runs: { text: string; style: string }[] = [];
     for (let at = from; at < to; at += 1) {
-      const [text = '', style = ''] = [this.#shown[at], this.#styles[at]];
+      const text = this.#shown[at] ?? '';
+const style = this.#styles[at] ?? '';
       const last = runs.at(-1);
       if (last?.style === style) last.text += text;
       else if (text !== '') runs.push({ text, style });

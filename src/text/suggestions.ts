@@ -232,7 +232,8 @@ function fillsOccupiedCell({ from, to }: TextRange, { before, after }: Suggested
   const left = withoutCriticMarks(note.slice(Math.max(0, from - cellReach), from));
   // The slice can end inside a comment.
   const [right = ''] = withoutCriticMarks(note.slice(to, to + cellReach)).split('{>>');
-  const [previous = '', next = ''] = [/[^ ](?= *$)/.exec(left)?.[0], /[^ ]/.exec(right)?.[0]];
+  const previous = /[^ ](?= *$)/.exec(left)?.[0] ?? '';
+const next = /[^ ]/.exec(right)?.[0] ?? '';
   const isInRow = /(?:^|\n)[> \t]*\|.*$/.test(left);
   if (!isInRow || !(previous + before + next).includes('|')) return false;
   const cells = after.split('|');

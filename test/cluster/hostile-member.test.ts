@@ -15,7 +15,8 @@ import { step, story } from '../support/story.ts';
 /** Nothing that a hostile member appends may stop the others, make their notes diverge, or prevent a restart. */
 describe('log entries from a hostile member', () => {
   const laptops = new Laptops();
-  let [ana, bo]: MemberProcess[] = [];
+  let ana: MemberProcess | undefined;
+let bo: MemberProcess | undefined;
   let mallory: HostileMember;
   let note: string;
   let sequence = 1_000 * 2 ** 32;

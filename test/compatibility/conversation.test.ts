@@ -54,7 +54,8 @@ async function replay(step: Step, room: ConversationMembers, matching: ValueMatc
     case 'poll': {
       const ask = async (): Promise<void> => {
         const live = await room.call(step.laptop, step.method, matching.translate(step.params));
-        const [was, is] = [step.answer, live] as [Answer, Answer];
+        const was = step.answer as Answer;
+const is = live as Answer;
         if (was.result === undefined || is.result === undefined) expect(live).toEqual(step.answer);
         else expect(matching.difference(step.method, was.result, is.result)).toBeNull();
       };

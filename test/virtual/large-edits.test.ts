@@ -4,7 +4,9 @@ import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 
 let office: Office;
-let [ana, bo, chen] = [] as unknown as [Laptop, Laptop, Laptop];
+let ana: Laptop;
+let bo: Laptop;
+let chen: Laptop;
 beforeEach(async () => {
   office = await Office.open({ laptops: 5 });
   [ana, bo, chen] = office.laptops as [Laptop, Laptop, Laptop];

@@ -12,7 +12,9 @@ const whileMs = 8_000;
 
 let office: Office;
 let note: string;
-let [ana, bo, chen] = [] as unknown as [Laptop, Laptop, Laptop];
+let ana: Laptop;
+let bo: Laptop;
+let chen: Laptop;
 afterEach(() => office.close());
 
 describe('a merge warning', () => {

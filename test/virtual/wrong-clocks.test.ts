@@ -8,7 +8,9 @@ const hourMs = 3_600_000;
 const yearMs = 365 * 24 * hourMs;
 
 let office: Office;
-let [ana, bo, chen] = [] as unknown as [Laptop, Laptop, Laptop];
+let ana: Laptop;
+let bo: Laptop;
+let chen: Laptop;
 beforeEach(async () => {
   office = await Office.open({ laptops: 3 });
   [ana, bo, chen] = office.laptops as [Laptop, Laptop, Laptop];

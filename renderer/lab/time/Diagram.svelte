@@ -114,7 +114,8 @@
       <path class="lane thin" d="M{left} {clientY}H{right}" />
       {#each requests.filter(({ endedAtMs }) => (endedAtMs ?? atMs) > fromMs) as request (request.id)}
         {const y = $derived(lanes[request.member]?.y ?? 0)}
-        {const [asked, ended] = $derived([shownX(request.sentAtMs), shownX(request.endedAtMs ?? atMs)])}
+        {const asked = $derived(shownX(request.sentAtMs))}
+        {const ended = $derived(shownX(request.endedAtMs ?? atMs))}
         <g class="client {request.state}">
           <path class="wait" d="M{asked} {clientY}H{ended}" />
           {#if request.sentAtMs >= fromMs}

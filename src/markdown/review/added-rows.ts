@@ -47,7 +47,8 @@ export function addedRows(state: EditorState, { from, to, insert }: Splice): Add
   const [asWritten = ''] = (left + insert + right).split('\n\n');
   if (!isInHead && linesOf(asWritten).every(isWhole)) return null;
 
-  const [oldFirst = '', oldLast = ''] = [old[0], old.at(-1)];
+  const oldFirst = old[0] ?? '';
+const oldLast = old.at(-1) ?? '';
   const first = mostSimilar(old.length === 1 ? typed : typed.slice(0, -1), oldFirst);
   const last = old.length === 1 ? first : typed.length - 1 - mostSimilar(typed.slice(first + 1).reverse(), oldLast);
   const staysInCell = !bar.test(old.join('')) && !bar.test(typed.toSpliced(first, 1).join(''));

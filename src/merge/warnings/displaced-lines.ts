@@ -50,7 +50,8 @@ export function flagLinesInSplits({ places }: AlignedLines): void {
       // A heading that resembles a part is more likely the start of a new section.
       const indexOf = (part: LinePlace | undefined): number | undefined =>
         part === undefined || isHeading(resultText(part)) ? undefined : gap.lines.indexOf(part);
-      const [end = 0, start = Infinity] = [indexOf(run[last]), indexOf(run[first])];
+      const end = indexOf(run[last]) ?? 0;
+const start = indexOf(run[first]) ?? Infinity;
       const intruder = gap.lines.find(
         (place, i) => (i < end || i > start) && place.lines[side] === null && hasBodyText(resultText(place)),
       );

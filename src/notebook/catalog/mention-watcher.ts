@@ -229,7 +229,8 @@ export class MentionWatcher {
   *#changedSigns(notes: readonly NoteId[]): Generator<void, ChangedNotes> {
     const changed: ChangedNotes = { edited: [], deleted: new Set() };
     for (const note of notes) {
-      const [before = unseen, text] = [this.#lastSeen.get(note), this.#textOf(note)];
+      const before = this.#lastSeen.get(note) ?? unseen;
+const text = this.#textOf(note);
       // Keep a deleted note's last text, because it may be restored.
       if (text === undefined) changed.deleted.add(note);
       const closed = this.#options.notes.find(note)?.closedThreads ?? noClosedThreads;

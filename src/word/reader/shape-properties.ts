@@ -22,7 +22,8 @@ export function turnOfShape(shape: WordElement): Turn {
   const transform = transformOf(shape)?.attributes;
   if (transform !== undefined)
     return inSequence(flip(isTrue(transform.flipH), isTrue(transform.flipV)), rotation(Number(transform.rot) / 60_000));
-  const [angle = '', axes = ''] = [cssPropertyOf(shape, 'rotation'), cssPropertyOf(shape, 'flip')];
+  const angle = cssPropertyOf(shape, 'rotation') ?? '';
+const axes = cssPropertyOf(shape, 'flip') ?? '';
   const degrees = Number.parseFloat(angle) / (angle.includes('f') ? 65_536 : 1);
   return inSequence(rotation(degrees), flip(axes.includes('x'), axes.includes('y')));
 }

@@ -9,7 +9,8 @@ import { setUpDesktop } from '../support/set-up.ts';
 
 const desktop = setUpDesktop();
 let ana: DesktopApp;
-let [bo, chen] = [] as unknown as [MemberProcess, MemberProcess];
+let bo: MemberProcess;
+let chen: MemberProcess;
 
 const thread = (name: string, id: string, passage: string, text: string): string =>
   `{==${passage}==}${writeComment({ name, time: '2026-03-14T09:30:00Z', thread: id }, text)}`;

@@ -47,7 +47,10 @@ class Log {
 }
 
 describe('a chain of signed admissions', () => {
-  let [ana, bo, chen, mallory] = [] as unknown as [Laptop, Laptop, Laptop, Laptop];
+  let ana: Laptop;
+let bo: Laptop;
+let chen: Laptop;
+let mallory: Laptop;
   let log: Log;
   const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
     provesMembership(peer.id, lineageOf(peer.id, log.record), cluster, {
@@ -56,7 +59,10 @@ describe('a chain of signed admissions', () => {
     });
 
   beforeEach(async () => {
-    [ana, bo, chen, mallory] = [await laptop(), await laptop(), await laptop(), await laptop()];
+    ana = await laptop();
+bo = await laptop();
+chen = await laptop();
+mallory = await laptop();
     log = new Log();
     await log.admit(ana, bo, 5);
     await log.admit(bo, chen, 9);

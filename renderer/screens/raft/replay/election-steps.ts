@@ -114,7 +114,8 @@ function answersOf(
   asked: LineTimes | undefined,
   decided: LineTimes | undefined,
 ): Extract<Happening, { type: 'answer' }>[] {
-  const [askedMs = -Infinity, decidedMs = Infinity] = [timeOf(round, asked), timeOf(round, decided)];
+  const askedMs = timeOf(round, asked) ?? -Infinity;
+const decidedMs = timeOf(round, decided) ?? Infinity;
   const place = ({ line, arrival }: Answer): Timing => {
     if (arrival !== undefined) return timingOf(round, arrival);
     const givenMs = Math.max(askedMs, localClockMs(line));
