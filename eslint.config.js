@@ -3,11 +3,12 @@ import svelte from 'eslint-plugin-svelte';
 import { defineConfig } from 'eslint/config';
 import globals from 'globals';
 import ts from 'typescript-eslint';
+import raftpad from './build/checks/lint-plugin.js';
 import { commonRules } from './build/checks/lint-rules.js';
 
 export default defineConfig(svelte.configs.recommended, {
   files: ['**/*.svelte', '**/*.svelte.ts'],
-  plugins: { '@typescript-eslint': ts.plugin },
+  plugins: { '@typescript-eslint': ts.plugin, raftpad },
   languageOptions: {
     globals: globals.browser,
     parserOptions: {

@@ -29,6 +29,7 @@ export default defineConfig({
   ignorePatterns: ['**/*.svelte', '**/*.svelte.ts', 'src/wire/generated/', 'src/cli/check/starters/raft.mjs'],
   options: { typeAware: true },
   plugins: ['typescript', 'oxc'],
+  jsPlugins: ['./build/checks/lint-plugin.js'],
   categories: { correctness: 'off' },
   rules,
   overrides: [

@@ -13,6 +13,9 @@ export const commonRules = {
   '@typescript-eslint/no-meaningless-void-operator': 'off',
   '@typescript-eslint/no-unnecessary-condition': ['error', { allowConstantLoopConditions: true }],
   eqeqeq: 'error',
+  'one-var': ['error', 'never'],
+  'raftpad/no-parallel-assignment': 'error',
+  'raftpad/no-private-keyword': 'error',
   // Exports state their types, and a switch proves that it is complete by returning `value satisfies never`.
   '@typescript-eslint/no-unnecessary-type-annotations': 'off',
   '@typescript-eslint/no-unsafe-never': 'off',
