@@ -39,8 +39,8 @@ if (process.argv.includes('--check')) {
 
 async function generateSource(): Promise<string> {
   await using directory = await mkdtempDisposable(join(tmpdir(), 'raftpad-wire-'));
-    await generate(schema, { output: directory.path, strict: true });
-    return await readFile(join(directory.path, 'raftpad.ts'), 'utf8');
+  await generate(schema, { output: directory.path, strict: true });
+  return await readFile(join(directory.path, 'raftpad.ts'), 'utf8');
 }
 
 /**

@@ -20,11 +20,11 @@ export function hasMicromamba(): boolean {
 export async function installInto(folder: string, prepare: (scratch: string) => Promise<string>): Promise<void> {
   await mkdir(path.dirname(folder), { recursive: true });
   await using scratch = await mkdtempDisposable(`${folder}-`);
-    const prepared = await withProgress(scratch.path, () => prepare(scratch.path));
-    await rename(prepared, folder).catch((error: unknown) => {
-      const installedByAnotherProcess = existsSync(folder);
-      if (!installedByAnotherProcess) throw error;
-    });
+  const prepared = await withProgress(scratch.path, () => prepare(scratch.path));
+  await rename(prepared, folder).catch((error: unknown) => {
+    const installedByAnotherProcess = existsSync(folder);
+    if (!installedByAnotherProcess) throw error;
+  });
 }
 
 /**

@@ -55,12 +55,13 @@ export async function downloadPinned(): Promise<string | null> {
   console.error(`Downloading Electron ${pinnedElectronVersion}, once …`);
   await mkdir(cacheDirectory(), { recursive: true });
   await using temporary = await mkdtempDisposable(path.join(cacheDirectory(), 'download-'));
-    const proxy = await proxyVariables();
-    const failure =
-      (await fetchInstaller(temporary.path)) ?? (await withProgress(temporary.path, () => install(temporary.path, proxy)));
-    if (failure === null) await rm(failureFile(), { force: true });
-    else await writeFile(failureFile(), failure);
-    return failure;
+  const proxy = await proxyVariables();
+  const failure =
+    (await fetchInstaller(temporary.path)) ??
+    (await withProgress(temporary.path, () => install(temporary.path, proxy)));
+  if (failure === null) await rm(failureFile(), { force: true });
+  else await writeFile(failureFile(), failure);
+  return failure;
 }
 
 /**

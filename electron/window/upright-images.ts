@@ -4,10 +4,7 @@ import { turnOf } from '../../src/api/files/orientation.ts';
 import { blocksOf, withoutBlocks } from '../../src/api/files/photo-blocks.ts';
 import { turnedImage, uprightImage, type Embed, type ServedImage } from '../../src/api/attachments/upright-image.ts';
 
-const embed: Embed = ({ type, bytes }) =>
-  Promise.resolve(
-    `data:${type};base64,${bytes.toBase64()}`,
-  );
+const embed: Embed = ({ type, bytes }) => Promise.resolve(`data:${type};base64,${bytes.toBase64()}`);
 
 export function imageForScreen(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<ServedImage> {
   return uprightImage(name, bytes, embed);

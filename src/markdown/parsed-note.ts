@@ -5,7 +5,6 @@ import type { TextRange } from '../notes/text/text-range.ts';
 import { noteParser } from './grammar/note-parser.ts';
 import { allows, isOneOf, kindOf, type NodeNames } from './node-kinds.ts';
 
-
 /** Satisfied by CodeMirror's `Text`. */
 interface Source {
   sliceString(from: number, to: number): string;

@@ -69,7 +69,7 @@ export class ReadableText {
     const runs: { text: string; style: string }[] = [];
     for (let at = from; at < to; at += 1) {
       const text = this.#shown[at] ?? '';
-const style = this.#styles[at] ?? '';
+      const style = this.#styles[at] ?? '';
       const last = runs.at(-1);
       if (last?.style === style) last.text += text;
       else if (text !== '') runs.push({ text, style });

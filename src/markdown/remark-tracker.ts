@@ -38,8 +38,7 @@ export function followChange(before: TrackedRemarks, changes: ChangeSet, text: T
     .filter(({ from, to }) => from < to);
   if (onlyChangesWords(before, changes)) return { text, isUnclear: before.isUnclear, guarded: kept, hasLoss: false };
   const { isUnclear, guarded: found } = remarksOf(text);
-  const isUsed = (range: TextRange): boolean =>
-    !isEmptyPair(text, range) || kept.some((each) => overlap(each, range));
+  const isUsed = (range: TextRange): boolean => !isEmptyPair(text, range) || kept.some((each) => overlap(each, range));
   const guarded = found.filter(isUsed);
   const hasLoss = deletesMark(before, changes);
   // Nobody is shown an unclear text, so what it exposes is only judged once the marks have been repaired.

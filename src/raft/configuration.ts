@@ -98,7 +98,10 @@ export function hasEffect(configuration: Configuration, change: ConfigurationCha
  * and new majorities always overlap (dissertation §4.1), so the result is the new configuration. Otherwise it is a joint
  * configuration, which `withoutOldVoters` later ends.
  */
-export function applyConfigurationChanges(configuration: Configuration, changes: readonly ConfigurationChange[]): Configuration {
+export function applyConfigurationChanges(
+  configuration: Configuration,
+  changes: readonly ConfigurationChange[],
+): Configuration {
   invariant(!isJoint(configuration), 'a joint configuration ends before the next change');
   const after = changes.reduce(applyChange, configuration);
   const { voters } = configuration;

@@ -1,5 +1,12 @@
 import { appendAccepted } from './append.ts';
-import { applyConfigurationChanges, isVoter, promotableLearners, spareVotes, voteRuleOf, votersOf } from './configuration.ts';
+import {
+  applyConfigurationChanges,
+  isVoter,
+  promotableLearners,
+  spareVotes,
+  voteRuleOf,
+  votersOf,
+} from './configuration.ts';
 import { appendConfiguration, changeBlockedBy } from './membership.ts';
 import { isPresent, silentForMs } from './peer-contact.ts';
 import { startRound } from './replication.ts';

@@ -3,7 +3,6 @@ import type { Splice } from '../notes/text/splices.ts';
 import type { TextRange } from '../notes/text/text-range.ts';
 import { wouldJoinWords } from './tokens.ts';
 
-
 /** Limits the search for word boundaries in languages without spaces. */
 export const maxWordLength = 30;
 

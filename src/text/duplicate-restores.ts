@@ -3,7 +3,13 @@ import { applyChanges } from '../notes/text/apply-changes.ts';
 import type { TextRange } from '../notes/text/text-range.ts';
 import { threadsOf } from './comment-threads.ts';
 import { criticMarksIn, mayHaveCriticMarks } from '../notes/text/critic-marks.ts';
-import { insertionsIn, isSameRestoredText, mapInsertions, findDuplicateRange, type TrackedInsertion } from './restored-text.ts';
+import {
+  insertionsIn,
+  isSameRestoredText,
+  mapInsertions,
+  findDuplicateRange,
+  type TrackedInsertion,
+} from './restored-text.ts';
 
 /**
  * Where an edit came from. `restore` means that this laptop is restoring a version, and `merge` is a change whose

@@ -2,7 +2,6 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { TextRange } from '../notes/text/text-range.ts';
 
-
 /** The text that one edit inserted at one place, and the range that this text has now. */
 export interface TrackedInsertion extends TextRange {
   readonly text: string;

@@ -91,7 +91,7 @@ function rangeRead(suggestion: Suggestion, doc: Text): TextRange {
 /** Returns a suggestion's own lines, and those in which a text of the `sought` length could reach beyond its highlight. */
 function linesRead({ thread: { places }, before }: Suggestion, sought: number, doc: Text): TextRange {
   const first = places[0];
-const last = places.at(-1) ?? first;
+  const last = places.at(-1) ?? first;
   const reach = sought - Math.min(before.length, first.to - first.from);
   const end = last.tail.at(-1)?.to ?? last.to;
   return {

@@ -233,7 +233,7 @@ function fillsOccupiedCell({ from, to }: TextRange, { before, after }: Suggested
   // The slice can end inside a comment.
   const [right = ''] = withoutCriticMarks(note.slice(to, to + cellReach)).split('{>>');
   const previous = /[^ ](?= *$)/.exec(left)?.[0] ?? '';
-const next = /[^ ]/.exec(right)?.[0] ?? '';
+  const next = /[^ ]/.exec(right)?.[0] ?? '';
   const isInRow = /(?:^|\n)[> \t]*\|.*$/.test(left);
   if (!isInRow || !(previous + before + next).includes('|')) return false;
   const cells = after.split('|');

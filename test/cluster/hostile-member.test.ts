@@ -16,7 +16,7 @@ import { step, story } from '../support/story.ts';
 describe('log entries from a hostile member', () => {
   const laptops = new Laptops();
   let ana: MemberProcess | undefined;
-let bo: MemberProcess | undefined;
+  let bo: MemberProcess | undefined;
   let mallory: HostileMember;
   let note: string;
   let sequence = 1_000 * 2 ** 32;

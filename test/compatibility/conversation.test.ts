@@ -55,7 +55,7 @@ async function replay(step: Step, room: ConversationMembers, matching: ValueMatc
       const ask = async (): Promise<void> => {
         const live = await room.call(step.laptop, step.method, matching.translate(step.params));
         const was = step.answer as Answer;
-const is = live as Answer;
+        const is = live as Answer;
         if (was.result === undefined || is.result === undefined) expect(live).toEqual(step.answer);
         else expect(matching.difference(step.method, was.result, is.result)).toBeNull();
       };

@@ -25,9 +25,9 @@ function receiver(sink: Partial<SnapshotSink>, failed: (error: unknown) => void)
     data: () => new NotesState().capture().chunks() as unknown as AsyncIterable<Uint8Array>,
     finish: unused,
     close: () => Promise.resolve(),
-[Symbol.asyncDispose]() {
-return this.close();
-},
+    [Symbol.asyncDispose]() {
+      return this.close();
+    },
     ...sink,
   };
   const store: SnapshotStore = {

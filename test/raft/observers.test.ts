@@ -58,7 +58,9 @@ describe('An observer', () => {
     ask(leader, changesOf('remove', D));
     const { configuration } = leader.status;
     expect(configuration).toStrictEqual(configurationOf([A, B, C]));
-    expect(applyConfigurationChanges(configuration, changesOf('add-learner', D))).toStrictEqual(configurationOf([A, B, C], [D]));
+    expect(applyConfigurationChanges(configuration, changesOf('add-learner', D))).toStrictEqual(
+      configurationOf([A, B, C], [D]),
+    );
   });
 
   it('cannot also be a voter: followers reject such a configuration', () => {

@@ -29,7 +29,7 @@ function versionsIn(text: string, author: string): string[] {
 describe('on three laptops', () => {
   let office: Office;
   let ana: Laptop;
-let bo: Laptop;
+  let bo: Laptop;
   beforeEach(async () => {
     office = await Office.open({ laptops: 3 });
     const followers = office.laptops.filter(({ member }) => member.status().cluster?.role === 'follower');

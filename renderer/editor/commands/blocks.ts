@@ -7,7 +7,12 @@ import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
 import { contentOf, frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
 import { expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
-import { asIndentation, isBlankOrEmptyQuote, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
+import {
+  asIndentation,
+  isBlankOrEmptyQuote,
+  lineMarksAt,
+  linesBetween,
+} from '../../../src/markdown/typing/line-marks.ts';
 import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { moveOutsidePairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { passageIn } from '../../../src/markdown/typing/passages.ts';

@@ -37,7 +37,9 @@ export const insertBlock =
     const indented = (lines: string): string => lines.replaceAll('\n', `\n${indentation}`);
     const gap = (sameLine: string, neighbour: number): string => {
       if (sameLine.trim() !== '') return `\n${blankLineOf(marks)}${indented('\n')}`;
-      return neighbour >= 1 && neighbour <= doc.lines && !isBlankOrEmptyQuote(doc.line(neighbour)) ? indented('\n') : '';
+      return neighbour >= 1 && neighbour <= doc.lines && !isBlankOrEmptyQuote(doc.line(neighbour))
+        ? indented('\n')
+        : '';
     };
     const before = gap(marks.marker + marks.heading + doc.sliceString(textFrom, at), line.number - 1);
     view.dispatch({
@@ -62,7 +64,9 @@ export function toggleBlock(mark: string): FormatToggle {
     const { first, last } = selectedBlockLines(state);
     const takesMark = (line: Line): boolean => {
       const frame = frameAt(state, line.from);
-      return isQuote ? frame?.name !== 'FrontMatter' : frame === null && (first.from === last.from || !isBlankOrEmptyQuote(line));
+      return isQuote
+        ? frame?.name !== 'FrontMatter'
+        : frame === null && (first.from === last.from || !isBlankOrEmptyQuote(line));
     };
     const changed = linesBetween(state, first.from, last.to)
       .filter(takesMark)

@@ -282,7 +282,9 @@ export const skipRemarkMark =
     const { state } = view;
     const { empty, head } = state.selection.main;
     if (!empty || (direction === -1 && isJustTyped(state, head))) return false;
-    const remarks = pairsAround(state, head).filter((pair) => isRemark(pair) && innerRangeOf(pair).from < innerRangeOf(pair).to);
+    const remarks = pairsAround(state, head).filter(
+      (pair) => isRemark(pair) && innerRangeOf(pair).from < innerRangeOf(pair).to,
+    );
     const deleted = direction === 1 ? head : head - 1;
     const mark = remarks.flatMap(marksOf).find(({ from, to }) => from <= deleted && deleted < to);
     if (mark !== undefined) view.dispatch({ selection: { anchor: direction === 1 ? mark.to : mark.from } });

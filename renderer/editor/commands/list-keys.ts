@@ -164,7 +164,8 @@ function firstNumbersIn(state: EditorState, item: SyntaxNode): TextRange[] {
     const mark = name === 'OrderedList' ? markOf(node.getChild('ListItem') ?? node) : null;
     if (mark === null || state.sliceDoc(mark.from, mark.to - 1) === '1') return;
     const { from } = state.doc.lineAt(mark.from);
-    if (from > item.from && !isBlankOrEmptyQuote(state.doc.lineAt(from - 1))) numbers.push({ from: mark.from, to: mark.to - 1 });
+    if (from > item.from && !isBlankOrEmptyQuote(state.doc.lineAt(from - 1)))
+      numbers.push({ from: mark.from, to: mark.to - 1 });
   });
   return numbers;
 }

@@ -149,7 +149,8 @@ function exchangeOfBlocks(state: EditorState, first: Line, last: Line, direction
 /** Returns the line to swap with. A block that needs a blank line above it skips over blank lines. */
 function lineToPass(state: EditorState, own: TextRange, direction: Direction): Line | null {
   let line = lineBeside(state, own, direction);
-  while (line !== null && isBlankOrEmptyQuote(line) && needsBlankLine(state, own)) line = lineBeside(state, line, direction);
+  while (line !== null && isBlankOrEmptyQuote(line) && needsBlankLine(state, own))
+    line = lineBeside(state, line, direction);
   return line;
 }
 

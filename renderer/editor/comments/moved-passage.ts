@@ -100,11 +100,7 @@ function findWritten(words: PassageWords, { changes, newDoc }: Transaction, cutL
   return found;
 }
 
-function occurrences(
-  words: PassageWords,
-  text: string,
-  offset: number,
-): { whole: TextRange; passage: TextRange }[] {
+function occurrences(words: PassageWords, text: string, offset: number): { whole: TextRange; passage: TextRange }[] {
   const before = withoutMarker(words.before);
   const wanted = before + words.text + words.after.trimEnd();
   const found = [];

@@ -24,11 +24,7 @@ const longestWord = 40;
 const wordsToJudgeLanguage = 8;
 
 /** Returns the unknown words within `range`, in the order of the text. */
-export function misspellingsIn(
-  note: ParsedNote,
-  range: TextRange,
-  knows: (word: string) => boolean,
-): WordOccurrence[] {
+export function misspellingsIn(note: ParsedNote, range: TextRange, knows: (word: string) => boolean): WordOccurrence[] {
   const found: WordOccurrence[] = [];
   const enter = ({ node }: SyntaxNodeRef): boolean => {
     if (kindOf(node).place !== 'text') return true;

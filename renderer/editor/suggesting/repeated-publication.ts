@@ -28,7 +28,7 @@ export function publicationInNote(
     const [seen, present] = [shared.thread(key), note.thread(key)];
     if (seen === undefined) return present?.comments.length === 1 ? removalOf(present) : [];
     const [wanted] = seen.comments;
-const first = present?.comments[0];
+    const first = present?.comments[0];
     const quotesSameWords = readRewording(first)?.before === readRewording(wanted)?.before;
     if (present !== undefined && quotesSameWords) return rewordingOf(present, wanted?.source ?? '');
     return placedAgain(seen, shared, note, toNote, isReviewer);

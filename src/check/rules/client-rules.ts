@@ -121,7 +121,7 @@ function missedCondition({ me, after }: Transition): string {
 /** If the latest response shows that a retry was executed again, returns a clause describing the evidence. */
 function signOfRepetition(call: ClientCall, step: Transition, facts: ClusterFacts): string | null {
   const first = call.responses[0]?.value ?? '';
-const value = call.responses.at(-1)?.value ?? '';
+  const value = call.responses.at(-1)?.value ?? '';
   const words = wordsIn(value);
   const doubled = words.find((word, position) => words.indexOf(word) < position);
   if (doubled !== undefined) return `so "${doubled}" was appended twice`;

@@ -186,7 +186,10 @@ export class ClusterFacts {
     if (event.event === 'RequestVote' && reply?.isYes) facts.vote ??= event.from;
     if ('reply' in event && isPositiveReply(event))
       (event.event === 'RequestVoteReply' ? facts.voters : facts.confirmers).add(event.from);
-    if (event.event === 'InstallSnapshot' && (reply?.isYes || lastIncludedIndexOf(after) >= event.args.lastIncludedIndex))
+    if (
+      event.event === 'InstallSnapshot' &&
+      (reply?.isYes || lastIncludedIndexOf(after) >= event.args.lastIncludedIndex)
+    )
       facts.acceptedIndex = Math.max(facts.acceptedIndex, event.args.lastIncludedIndex);
     if (event.event === 'AppendEntries' && reply?.isYes)
       facts.acceptedIndex = Math.max(facts.acceptedIndex, event.args.prevLogIndex + event.args.entries.length);

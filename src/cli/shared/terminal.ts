@@ -110,4 +110,3 @@ export const oneLine = (text: string): string => text.replace(/[\t\n]+/g, ' ');
 
 /** Returns, for example, `1 note` or `2 notes`. */
 export const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
-

@@ -104,7 +104,9 @@ export class ArchivedCopies {
    * ApiError.
    */
   delete(copy: string): Promise<string | null> {
-    return this.#deleting.getOrInsertComputed(copy, () => this.#delete(copy).finally(() => this.#deleting.delete(copy)));
+    return this.#deleting.getOrInsertComputed(copy, () =>
+      this.#delete(copy).finally(() => this.#deleting.delete(copy)),
+    );
   }
 
   async #delete(copy: string): Promise<string | null> {

@@ -104,10 +104,14 @@ async function removeAttachments(
 async function removeFromOutbox(path: string, erased: ReadonlySet<NoteId>, { clock, files }: StoragePorts) {
   if (!(await exists(join(path, 'journal'), files)) || !(await isOutboxIntact(path, files))) return;
   // Closing rejects the writes that would otherwise wait for disk space.
-  await using outbox = await openOutbox(path, { clock, files, onSpace: () => void outbox.close().catch(() => undefined) });
-      const keys = [...outbox.entries().keys()].filter((key) => erased.has(noteOfKey(key)));
-    await Promise.all(keys.map((key) => outbox.delete(key)));
-    await outbox.rewrite();
+  await using outbox = await openOutbox(path, {
+    clock,
+    files,
+    onSpace: () => void outbox.close().catch(() => undefined),
+  });
+  const keys = [...outbox.entries().keys()].filter((key) => erased.has(noteOfKey(key)));
+  await Promise.all(keys.map((key) => outbox.delete(key)));
+  await outbox.rewrite();
 }
 
 /** Returns the name of the new file, once it has been read back. */

@@ -5,7 +5,6 @@
 import { isMap, isScalar, isSeq, parseDocument, type Document, type Scalar } from 'yaml';
 import type { TextRange } from '../../notes/text/text-range.ts';
 
-
 /** The range runs from the property's name to the end of its last line. */
 export interface Property extends TextRange {
   readonly name: string;

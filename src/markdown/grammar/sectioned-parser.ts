@@ -11,7 +11,6 @@ import type { MarkdownParser } from '@lezer/markdown';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import { frontMatterTree } from './front-matter.ts';
 
-
 /**
  * The section length in characters. Smaller sections mean more top-level nodes, while larger ones take longer to
  * reparse after a change.

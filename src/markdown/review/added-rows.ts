@@ -48,7 +48,7 @@ export function addedRows(state: EditorState, { from, to, insert }: Splice): Add
   if (!isInHead && linesOf(asWritten).every(isWhole)) return null;
 
   const oldFirst = old[0] ?? '';
-const oldLast = old.at(-1) ?? '';
+  const oldLast = old.at(-1) ?? '';
   const first = mostSimilar(old.length === 1 ? typed : typed.slice(0, -1), oldFirst);
   const last = old.length === 1 ? first : typed.length - 1 - mostSimilar(typed.slice(first + 1).reverse(), oldLast);
   const staysInCell = !bar.test(old.join('')) && !bar.test(typed.toSpliced(first, 1).join(''));

@@ -127,11 +127,7 @@ function isAlone(state: EditorState, { from, to }: TextRange): boolean {
  *     '<details>⏎a⏎</details>‸' "b" → '<details>⏎a⏎</details>⏎b‸'
  *     '> <details>⏎> a⏎> ‸</details>' "b" → '> <details>⏎> a⏎> b‸⏎> </details>'
  */
-function lineBreaksAround(
-  { startState, newDoc }: Transaction,
-  tag: TextRange,
-  { from, to }: TextRange,
-): ChangeSpec[] {
+function lineBreaksAround({ startState, newDoc }: Transaction, tag: TextRange, { from, to }: TextRange): ChangeSpec[] {
   const marks = lineMarksAt(startState, tag.from);
   const insert = `\n${continuationOf(marks)}`;
   const line = newDoc.lineAt(from);

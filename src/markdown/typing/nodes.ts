@@ -26,8 +26,7 @@ export function closest(node: SyntaxNode | null, names: NodeNames): SyntaxNode |
  */
 export const isParsed = (state: EditorState, position: number): boolean => syntaxTree(state).length >= position;
 
-export const contains = (outer: TextRange, { from, to }: TextRange): boolean =>
-  outer.from <= from && to <= outer.to;
+export const contains = (outer: TextRange, { from, to }: TextRange): boolean => outer.from <= from && to <= outer.to;
 
 export const clamp = (position: number, { from, to }: TextRange): number => Math.max(from, Math.min(to, position));
 

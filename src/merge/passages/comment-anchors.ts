@@ -16,7 +16,6 @@ const contextLength = 4;
 /** Bounds the characters that `sharedContext` compares on each side. */
 const maxSharedContext = 200;
 
-
 /** The range is that of the comment's passage, and is empty if it has none. */
 export interface UnsignedComment extends TextRange {
   readonly mark: CriticMark;
@@ -48,7 +47,10 @@ export function mapBothWays(
   if (first[0] === undefined || second[0] === undefined) return [[], []];
   const [before, after] = [first[0].text, second[0].text];
   const tokens = tokensOf(before);
-  const changes = ChangeSet.of(splicesOfWordChanges(tokens, smallestChanges(tokens, tokensOf(after), budget)), before.length);
+  const changes = ChangeSet.of(
+    splicesOfWordChanges(tokens, smallestChanges(tokens, tokensOf(after), budget)),
+    before.length,
+  );
   const inverse = changes.invertedDesc;
   return [first.map((each) => mapInto(after, each, changes)), second.map((each) => mapInto(before, each, inverse))];
 }

@@ -9,7 +9,16 @@ import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
-import { contextOf, mapBothWays, otherOccurrences, passageOf, sharedContext, unsignedCommentsIn, type MappedComment, type UnsignedComment } from './comment-anchors.ts';
+import {
+  contextOf,
+  mapBothWays,
+  otherOccurrences,
+  passageOf,
+  sharedContext,
+  unsignedCommentsIn,
+  type MappedComment,
+  type UnsignedComment,
+} from './comment-anchors.ts';
 
 type Pair = readonly [UnsignedComment, UnsignedComment];
 /** Decides whether identical comments in two texts are the same comment. */

@@ -152,8 +152,8 @@ export class WordFlows {
   #flowOf(place: LinePlace, side: Side): Flow {
     return this.#flows[side].getOrInsertComputed(place, () => {
       const [before, after] = [WordBag.of(place.base ?? ''), WordBag.of(textOn(place, side))];
-return { lost: before.without(after), gained: after.without(before) };
-});
+      return { lost: before.without(after), gained: after.without(before) };
+    });
   }
 
   #indexIn(order: readonly LinePlace[], place: LinePlace): number | undefined {

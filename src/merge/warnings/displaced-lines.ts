@@ -51,7 +51,7 @@ export function flagLinesInSplits({ places }: AlignedLines): void {
       const indexOf = (part: LinePlace | undefined): number | undefined =>
         part === undefined || isHeading(resultText(part)) ? undefined : gap.lines.indexOf(part);
       const end = indexOf(run[last]) ?? 0;
-const start = indexOf(run[first]) ?? Infinity;
+      const start = indexOf(run[first]) ?? Infinity;
       const intruder = gap.lines.find(
         (place, i) => (i < end || i > start) && place.lines[side] === null && hasBodyText(resultText(place)),
       );

@@ -41,7 +41,11 @@ export function collectMergeWarnings(
   }
   const warnings = chosen.flatMap(({ places, ...range }) => {
     const edits = mapSides((side) => nearestEdit(places[side], side, alignment));
-    return warningsForRange(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
+    return warningsForRange(
+      range,
+      { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp },
+      merged,
+    );
   });
   return fitWarnings(warnings, merged.text);
 }

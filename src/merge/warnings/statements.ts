@@ -5,7 +5,6 @@ import { isConflictHeading } from '../../text/second-version.ts';
 import { isEntry } from '../lines/blocks.ts';
 import { endsWithPunctuation, isBlank, isFence, isHeading, isRow, splitMarker } from '../words/line-syntax.ts';
 
-
 export interface NoteStatement extends TextRange {
   readonly text: string;
   /** An `entry` is an item, a row, or other words that do not end like a sentence. */

@@ -162,28 +162,28 @@ export class InviteProtocol {
   async #replyTo(peer: MemberId, stream: Stream): Promise<InviteReply | null> {
     const invites = this.#invites;
     using timed = timeout(null, networkLimits.helloTimeoutMs);
-          const hello = decodeInviteHello(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
-      const found = invites?.find(hello.inviteId) ?? null;
-      const exchange: proofs.InviteExchange = {
-        clusterId: found?.clusterId ?? '',
-        inviteId: hello.inviteId,
-        newcomer: peer,
-        member: this.#host.self,
-        newcomerNonce: hello.nonce,
-        memberNonce: new Uint8Array(randomBytes(proofs.inviteBytes.nonce)),
-      };
-      const publicKey = found?.publicKey ?? this.#fakeKey;
-      const challenge = encodeInviteReply({
-        type: 'challenge',
-        nonce: exchange.memberNonce,
-        proof: proofs.memberProof(publicKey, exchange),
-      });
-      const frame = await exchangeFrames(stream, challenge, networkLimits.publicFrameBytes, timed.signal);
-      const { signature, name, addresses } = decodeInviteProof(frame);
-      const isProven = await proofs.isNewcomerProof(signature, publicKey, exchange);
-      if (!isProven || found === null || invites === null) return null;
-      const answer = await invites.admit(hello.inviteId, { peer, name, addresses });
-      return answer.type === 'refused' ? answer : { type: 'answer', answer };
+    const hello = decodeInviteHello(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
+    const found = invites?.find(hello.inviteId) ?? null;
+    const exchange: proofs.InviteExchange = {
+      clusterId: found?.clusterId ?? '',
+      inviteId: hello.inviteId,
+      newcomer: peer,
+      member: this.#host.self,
+      newcomerNonce: hello.nonce,
+      memberNonce: new Uint8Array(randomBytes(proofs.inviteBytes.nonce)),
+    };
+    const publicKey = found?.publicKey ?? this.#fakeKey;
+    const challenge = encodeInviteReply({
+      type: 'challenge',
+      nonce: exchange.memberNonce,
+      proof: proofs.memberProof(publicKey, exchange),
+    });
+    const frame = await exchangeFrames(stream, challenge, networkLimits.publicFrameBytes, timed.signal);
+    const { signature, name, addresses } = decodeInviteProof(frame);
+    const isProven = await proofs.isNewcomerProof(signature, publicKey, exchange);
+    if (!isProven || found === null || invites === null) return null;
+    const answer = await invites.admit(hello.inviteId, { peer, name, addresses });
+    return answer.type === 'refused' ? answer : { type: 'answer', answer };
   }
 }
 

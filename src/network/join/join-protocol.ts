@@ -135,5 +135,5 @@ async function decision(conversation: FrameConversation, untilDecided: AbortSign
 /** Reads a reply with a short timeout, since it does not involve the user. */
 async function nextReply(conversation: FrameConversation, signal: AbortSignal): Promise<JoinReply> {
   using timed = timeout(signal, networkLimits.helloTimeoutMs);
-      return decodeJoinReply(await conversation.next(timed.signal));
+  return decodeJoinReply(await conversation.next(timed.signal));
 }

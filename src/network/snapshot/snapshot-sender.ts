@@ -37,7 +37,7 @@ const endOfData = new Uint8Array(0);
  */
 export async function sendSnapshot(stream: Stream, sending: OutgoingSnapshot): Promise<void> {
   using sender = new SnapshotSender(stream, sending);
-      await sender.run();
+  await sender.run();
 }
 
 class SnapshotSender {

@@ -230,7 +230,7 @@ export class MentionWatcher {
     const changed: ChangedNotes = { edited: [], deleted: new Set() };
     for (const note of notes) {
       const before = this.#lastSeen.get(note) ?? unseen;
-const text = this.#textOf(note);
+      const text = this.#textOf(note);
       // Keep a deleted note's last text, because it may be restored.
       if (text === undefined) changed.deleted.add(note);
       const closed = this.#options.notes.find(note)?.closedThreads ?? noClosedThreads;
@@ -257,7 +257,9 @@ const knownParts = new WeakMap<Text, string>();
  * branch is rescanned after an edit.
  */
 function addressingParts(text: Text): string {
-  return knownParts.getOrInsertComputed(text, () => (text.children?.map(addressingParts) ?? text.toJSON().map(addressingPart)).join(''));
+  return knownParts.getOrInsertComputed(text, () =>
+    (text.children?.map(addressingParts) ?? text.toJSON().map(addressingPart)).join(''),
+  );
 }
 
 function addressingPart(line: string): string {

@@ -69,7 +69,11 @@ export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote
 }
 
 /** Returns the lines in [`from`, `to`), indexed from 0. */
-export function stampedLinesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from = 0, to = text.lines): StampedLine[] {
+export function stampedLinesOf(
+  { text, runs }: Pick<StampedNote, 'text' | 'runs'>,
+  from = 0,
+  to = text.lines,
+): StampedLine[] {
   const texts = lineTexts(text, from, to);
   const lines: StampedLine[] = [];
   for (const { id, count, stamp, edit } of runs.slice(from, to))

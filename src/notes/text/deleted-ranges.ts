@@ -2,7 +2,6 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { TextRange } from './text-range.ts';
 
-
 /** Returns the deleted and replaced parts of the text before the changes, in order. */
 export function deletedRanges(changes: ChangeSet): TextRange[] {
   const deleted: TextRange[] = [];

@@ -7,7 +7,6 @@ import { mayHaveCriticMarks } from './critic-marks.ts';
 import { mapWarnings, truncateWarning, type MergeWarning } from './merge-warnings.ts';
 import type { TextRange } from './text-range.ts';
 
-
 interface Sentence extends TextRange {
   readonly words: readonly string[];
 }

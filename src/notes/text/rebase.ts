@@ -65,7 +65,6 @@ function acceptedAfter(accepted: Edit, edit: Edit): ChangeSet {
   return withoutCommonReplacements(exchange, ChangeSet.of(unmoved, newLength));
 }
 
-
 interface Replacement extends TextRange {
   readonly insert: Text;
   /** The range of `insert` in the resulting text. */

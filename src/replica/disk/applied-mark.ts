@@ -25,7 +25,8 @@ function withAppliedMark(log: LogContents, mark: unknown): LogContents {
   const { hardState, base, entries } = log;
   if (!isRecord(mark)) return log;
   const { epoch, index, term } = mark;
-  if (epoch !== hardState.epoch || !isWholeNumber(index) || index <= Math.max(hardState.commitIndex, base.index)) return log;
+  if (epoch !== hardState.epoch || !isWholeNumber(index) || index <= Math.max(hardState.commitIndex, base.index))
+    return log;
   const entry = entries.at(index - base.index - 1);
   if (entry === undefined || entry.term !== term) return log;
   return { ...log, hardState: { ...hardState, commitIndex: entry.index } };

@@ -72,7 +72,8 @@ export async function replayUpTo(
 ): Promise<LogReplay | null> {
   const stored = store.all.find(({ id }) => id.index <= index);
   // A newer snapshot may replace this one while it is being read.
-  const notes = stored === undefined ? new NotesState() : await restoreStoredState(clock, store, stored).catch(() => null);
+  const notes =
+    stored === undefined ? new NotesState() : await restoreStoredState(clock, store, stored).catch(() => null);
   if (notes === null) return null;
   const replay = new LogReplay(notes, stored === undefined ? null : decodeSnapshotMetadata(stored.metadata));
   await replay.takeUpTo(index, entries, clock);

@@ -109,41 +109,41 @@ export async function scanJournal(
   onRecord: (record: Uint8Array, offset: number) => void,
 ): Promise<ScannedJournal> {
   await using file = await files.open(path, 'read');
-      const size = await file.size();
-    const salt = readHeader(path, await readExactly(file, 0, Math.min(journalHeaderBytes, size)));
-    let end = journalHeaderBytes;
-    let wantedBytes = 0;
-    while (end < size) {
-      // Records are views of their chunk, and the caller may keep them. So each chunk needs its own memory.
-      const chunk = await readExactly(file, end, Math.min(Math.max(chunkBytes, wantedBytes), size - end));
-      const chunkStart = end;
-      wantedBytes = 0;
-      while (end - chunkStart < chunk.length && wantedBytes === 0) {
-        const frame = readFrame(chunk, end - chunkStart, size - chunkStart, salt);
-        switch (frame.type) {
-          case 'beyond-chunk':
-            wantedBytes = frame.frameBytes;
-            break;
-          case 'bad': {
-            const rest = await readExactly(file, end, size - end);
-            const couldBeUnfinishedWrite = isUnfinishedWrite(rest, end, salt);
-            return { salt, end, tail: { reason: frame.reason, couldBeUnfinishedWrite } };
-          }
-          case 'frame': {
-            const records = splitRecords(frame.payload);
-            if (records === null) throw new OutboxDamagedError(path, end, 'a record does not fit its frame');
-            for (const record of records) onRecord(record, end);
-            end += frameHeaderBytes + frame.payload.length;
-            break;
-          }
-          default: {
-            const impossible: never = frame;
-            throw new Error(`Unknown frame ${String(impossible)}`);
-          }
+  const size = await file.size();
+  const salt = readHeader(path, await readExactly(file, 0, Math.min(journalHeaderBytes, size)));
+  let end = journalHeaderBytes;
+  let wantedBytes = 0;
+  while (end < size) {
+    // Records are views of their chunk, and the caller may keep them. So each chunk needs its own memory.
+    const chunk = await readExactly(file, end, Math.min(Math.max(chunkBytes, wantedBytes), size - end));
+    const chunkStart = end;
+    wantedBytes = 0;
+    while (end - chunkStart < chunk.length && wantedBytes === 0) {
+      const frame = readFrame(chunk, end - chunkStart, size - chunkStart, salt);
+      switch (frame.type) {
+        case 'beyond-chunk':
+          wantedBytes = frame.frameBytes;
+          break;
+        case 'bad': {
+          const rest = await readExactly(file, end, size - end);
+          const couldBeUnfinishedWrite = isUnfinishedWrite(rest, end, salt);
+          return { salt, end, tail: { reason: frame.reason, couldBeUnfinishedWrite } };
+        }
+        case 'frame': {
+          const records = splitRecords(frame.payload);
+          if (records === null) throw new OutboxDamagedError(path, end, 'a record does not fit its frame');
+          for (const record of records) onRecord(record, end);
+          end += frameHeaderBytes + frame.payload.length;
+          break;
+        }
+        default: {
+          const impossible: never = frame;
+          throw new Error(`Unknown frame ${String(impossible)}`);
         }
       }
     }
-    return { salt, end, tail: null };
+  }
+  return { salt, end, tail: null };
 }
 
 /**

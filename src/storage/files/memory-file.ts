@@ -15,6 +15,6 @@ export function memoryFile(content: Uint8Array): OpenFile {
     truncate: refuse,
     sync: refuse,
     close: () => Promise.resolve(),
-[Symbol.asyncDispose]: () => Promise.resolve(),
+    [Symbol.asyncDispose]: () => Promise.resolve(),
   };
 }

@@ -61,9 +61,9 @@ async function read(path: string): Promise<string | null> {
   if (stats === null) return null;
   if (!stats.isFile()) throw new IdentityDamagedError(path, 'the path is not a regular file');
   await using file = await open(path, constants.O_RDONLY);
-      await makePrivate(path, file);
-    if ((await file.stat()).size > maxFileBytes) throw new IdentityDamagedError(path, 'the file is too long');
-    return await file.readFile('latin1');
+  await makePrivate(path, file);
+  if ((await file.stat()).size > maxFileBytes) throw new IdentityDamagedError(path, 'the file is too long');
+  return await file.readFile('latin1');
 }
 
 async function makePrivate(path: string, file: FileHandle): Promise<void> {

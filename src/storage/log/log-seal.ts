@@ -83,14 +83,14 @@ export interface LoadedSeal {
 /** @throws LogDamagedError, NewerFormatError */
 export async function readSeal(path: string, files: FileLayer): Promise<LoadedSeal> {
   await using file = await files.open(path, 'read');
-      const bytes = Buffer.alloc(2 * slotDistance);
-    const length = await file.read(bytes, 0);
-    const slots = [0, 1].map((slot) => {
-      const at = slot * slotDistance;
-      if (length < at + slotBytes) throw new LogDamagedError(path, length, 'the seal is incomplete');
-      return decode(path, bytes.subarray(at, at + slotBytes), at, slot);
-    });
-    return slots.reduce((newest, next) => (next.counter > newest.counter ? next : newest));
+  const bytes = Buffer.alloc(2 * slotDistance);
+  const length = await file.read(bytes, 0);
+  const slots = [0, 1].map((slot) => {
+    const at = slot * slotDistance;
+    if (length < at + slotBytes) throw new LogDamagedError(path, length, 'the seal is incomplete');
+    return decode(path, bytes.subarray(at, at + slotBytes), at, slot);
+  });
+  return slots.reduce((newest, next) => (next.counter > newest.counter ? next : newest));
 }
 
 const magic = 'RAFTSEAL';

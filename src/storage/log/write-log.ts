@@ -22,5 +22,5 @@ export async function writeLog(
     if (space === 'full') store.close().catch(() => undefined); // the write reports the failure
   };
   await using store: LogStore = (await openLogStore(logPath, { ...logSizes, files, clock, onSpace })).store;
-    if (write !== null) await store.write(write);
+  if (write !== null) await store.write(write);
 }

@@ -103,7 +103,7 @@ export async function scanSnapshotFile(
   { decompress: doesDecompress, compression = threadPoolCompression }: ScanOptions,
 ): Promise<ScanResult> {
   await using file = await files.open(path, 'read');
-      return await scan(path, file, doesDecompress, compression);
+  return await scan(path, file, doesDecompress, compression);
 }
 
 async function scan(
@@ -196,12 +196,12 @@ export async function* readSnapshotData(
   arrival = completeFile,
 ): AsyncGenerator<Uint8Array> {
   await using file = await files.open(path, 'read');
-      const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> =>
-      decompressChunk(compression, stored, plainBytes);
-    for await (const [, plain] of workAhead(storedChunks(path, file, id, arrival), plainOf)) {
-      yield plain;
-      release(plain);
-    }
+  const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> =>
+    decompressChunk(compression, stored, plainBytes);
+  for await (const [, plain] of workAhead(storedChunks(path, file, id, arrival), plainOf)) {
+    yield plain;
+    release(plain);
+  }
 }
 
 interface StoredChunk {

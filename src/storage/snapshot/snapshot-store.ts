@@ -111,11 +111,10 @@ class DirectorySnapshotStore implements SnapshotStore {
     const { id } = only.snapshot;
     const path = this.#pathOf(id, only.path === this.#pathOf(id) ? 'copy.snapshot' : 'snapshot');
     await using source = await this.source(id);
-          // Copy byte for byte, so that both files have the same ID.
-      await this.#create(path, async (file) => {
-        for (let at = 0; at < id.bytes; at += copyChunkBytes)
-          await file.write(await source.read(at, copyChunkBytes), at);
-      });
+    // Copy byte for byte, so that both files have the same ID.
+    await this.#create(path, async (file) => {
+      for (let at = 0; at < id.bytes; at += copyChunkBytes) await file.write(await source.read(at, copyChunkBytes), at);
+    });
   }
 
   async #create(path: string, fill: (file: OpenFile) => Promise<unknown>): Promise<StoredSnapshot> {
@@ -123,8 +122,8 @@ class DirectorySnapshotStore implements SnapshotStore {
     const temporary = `${path}.${this.#writes}.tmp`;
     try {
       // Close the file before reading it back.
-{
-await using file = await this.#files.open(temporary, 'create');
+      {
+        await using file = await this.#files.open(temporary, 'create');
         await fill(file);
         await file.sync();
       }
@@ -158,7 +157,7 @@ await using file = await this.#files.open(temporary, 'create');
         return bytes.subarray(0, await file.read(bytes, offset));
       },
       close,
-[Symbol.asyncDispose]: close,
+      [Symbol.asyncDispose]: close,
     };
   }
 

@@ -55,7 +55,9 @@ export function hasOnlyMechanicalEdits({ title, runs, earlier }: StampedNote): b
  * only names the last edit of each line, so the line looks like a mere tag change.
  */
 export function hasRetaggedWriting(version: StampedNote, theirs: StampedNote): boolean {
-  const retagged = stampedLinesOf(version).filter(({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.vector, stamp));
+  const retagged = stampedLinesOf(version).filter(
+    ({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.vector, stamp),
+  );
   if (retagged.length === 0) return false;
   const [tags, theirTags] = [taggedById(version), taggedById(theirs)];
   const seen = version.earlier.filter(({ stamp }) => hasSeen(theirs.vector, stamp));

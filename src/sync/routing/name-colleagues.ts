@@ -32,7 +32,7 @@ function lastLoggedEditor(
   lineId: number,
 ): EditorId | undefined {
   const committed = notes.find(note)?.stamped() ?? null;
-const version = notes.document(note)?.version ?? 0;
+  const version = notes.document(note)?.version ?? 0;
   const index = committed === null ? -1 : stampedLinesOf(committed).findIndex(({ id }) => id === lineId);
   if (committed === null || index < 0) return undefined;
   let { from, to }: TextRange = committed.text.line(index + 1);

@@ -34,8 +34,7 @@ function recordsByNote(entries: OutboxEntries): Map<NoteId, NumberedRecords> {
   const notes = new Map<NoteId, NumberedRecords>();
   for (const [key, record] of entries) {
     const [note = '', kind, number] = key.split('/');
-    if (kind === 'draft')
-      notes.getOrInsertComputed(note, () => new Map()).set(Number(number), record);
+    if (kind === 'draft') notes.getOrInsertComputed(note, () => new Map()).set(Number(number), record);
   }
   return notes;
 }

@@ -75,8 +75,7 @@ export function* placeVersions(
 ): Generator<void, { readonly placed: CarriedVersion[]; readonly next: number }> {
   const own = destination.versions;
   const positions = new Map<string, number[]>();
-  for (const [at, version] of own.entries())
-    positions.getOrInsert(originKey(version), []).push(at);
+  for (const [at, version] of own.entries()) positions.getOrInsert(originKey(version), []).push(at);
   const arrivals = own.flatMap((version, at) => (destination.isArrival(version) ? { at, atMs: version.atMs } : []));
   const textBefore = (at: number): Text => own[at]?.before ?? destination.text;
 

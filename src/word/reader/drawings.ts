@@ -93,7 +93,8 @@ function boundsOf(shape: WordElement): Bounds | null {
   const transform = transformOf(shape);
   const { x = cssPropertyOf(shape, 'left') ?? 0, y = cssPropertyOf(shape, 'top') ?? 0 } =
     childAt(transform, 'off')?.attributes ?? {};
-  const { cx = cssPropertyOf(shape, 'width'), cy = cssPropertyOf(shape, 'height') } = childAt(transform, 'ext')?.attributes ?? {};
+  const { cx = cssPropertyOf(shape, 'width'), cy = cssPropertyOf(shape, 'height') } =
+    childAt(transform, 'ext')?.attributes ?? {};
   const bounds = { left: Number(x), top: Number(y), width: Number(cx), height: Number(cy) };
   const isRotated = turnOfShape(shape).degrees % 180 !== 0;
   return isRotated || Object.values(bounds).some(Number.isNaN) ? null : bounds;

@@ -23,7 +23,7 @@ export function turnOfShape(shape: WordElement): Turn {
   if (transform !== undefined)
     return inSequence(flip(isTrue(transform.flipH), isTrue(transform.flipV)), rotation(Number(transform.rot) / 60_000));
   const angle = cssPropertyOf(shape, 'rotation') ?? '';
-const axes = cssPropertyOf(shape, 'flip') ?? '';
+  const axes = cssPropertyOf(shape, 'flip') ?? '';
   const degrees = Number.parseFloat(angle) / (angle.includes('f') ? 65_536 : 1);
   return inSequence(rotation(degrees), flip(axes.includes('x'), axes.includes('y')));
 }

@@ -86,7 +86,9 @@ export class ComparedDetails {
   }
 
   #sign(key: string, spelling: string, side: DetailSide): string {
-    const sign = this.#signsByKey.getOrInsertComputed(key, () => String.fromCodePoint(firstSign + (this.#signsByKey.size % signCount)));
+    const sign = this.#signsByKey.getOrInsertComputed(key, () =>
+      String.fromCodePoint(firstSign + (this.#signsByKey.size % signCount)),
+    );
     this.#spellings[side].set(sign, spelling);
     return sign;
   }

@@ -109,7 +109,11 @@ export class ReviewPassages {
   #takesThread({ from, to }: TextRange): boolean {
     const passage = this.#note.source.slice(from, to);
     const marks = threadSplices(from, passage, sample.thread, writeComment(sample, 'A'));
-    const excerpt = noteExcerptAround(this.#note, { from, to, insert: marks.map(({ insert }) => insert).join(passage) });
+    const excerpt = noteExcerptAround(this.#note, {
+      from,
+      to,
+      insert: marks.map(({ insert }) => insert).join(passage),
+    });
     return runToCompletion(addsOnlyComments(excerpt.source, excerpt.edited, marks));
   }
 }

@@ -164,7 +164,9 @@ class ReviewPlanner {
     const inserted = replacementOf(change).map(segmentText).join('');
     const { acceptedFrom } = change;
     const alone = changeContextOf(change, text).join(inserted);
-    const withOthers = changeContextOf({ from: acceptedFrom, to: acceptedFrom + inserted.length }, accepted).join(inserted);
+    const withOthers = changeContextOf({ from: acceptedFrom, to: acceptedFrom + inserted.length }, accepted).join(
+      inserted,
+    );
     const { from, to } = this.#alignment.nearest(change);
     const isNear = (result: string): boolean =>
       this.#note.text.slice(Math.max(0, from - result.length), to + result.length).includes(result);

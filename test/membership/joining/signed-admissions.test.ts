@@ -48,9 +48,9 @@ class Log {
 
 describe('a chain of signed admissions', () => {
   let ana: Laptop;
-let bo: Laptop;
-let chen: Laptop;
-let mallory: Laptop;
+  let bo: Laptop;
+  let chen: Laptop;
+  let mallory: Laptop;
   let log: Log;
   const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
     provesMembership(peer.id, lineageOf(peer.id, log.record), cluster, {
@@ -60,9 +60,9 @@ let mallory: Laptop;
 
   beforeEach(async () => {
     ana = await laptop();
-bo = await laptop();
-chen = await laptop();
-mallory = await laptop();
+    bo = await laptop();
+    chen = await laptop();
+    mallory = await laptop();
     log = new Log();
     await log.admit(ana, bo, 5);
     await log.admit(bo, chen, 9);

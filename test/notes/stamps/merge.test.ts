@@ -95,9 +95,9 @@ describe('a merge', () => {
   it('leaves an empty line if each side deletes the line that the other kept', () => {
     const { ana, bo } = laptops();
     const base = noteWith('a\nb');
-    expect(stampedLinesOf(ana.merge(ana.edit(base, { from: 0, to: 2 }), bo.edit(base, { from: 1, to: 3 })))).toMatchObject([
-      { text: '' },
-    ]);
+    expect(
+      stampedLinesOf(ana.merge(ana.edit(base, { from: 0, to: 2 }), bo.edit(base, { from: 1, to: 3 }))),
+    ).toMatchObject([{ text: '' }]);
   });
 
   it("keeps another person's committed word when an edit is replayed", () => {

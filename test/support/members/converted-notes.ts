@@ -5,10 +5,10 @@ import { openSource } from '../../../src/import-export/import/sources/open-sourc
 /** Converts a folder or ZIP file. Returns the note texts by title, and the import's remarks as sorted lines. */
 export async function convertedNotes(path: string, addFile = identifyFile) {
   await using source = await openSource(path);
-    const folder = await FolderNotes.read(source);
-    const notes: Record<string, string | null> = {};
-    for (const { file, title } of folder.notes()) notes[title] = await folder.textOf(file, { addFile });
-    folder.remarkUnusedFiles();
-    const { images, remarks } = folder.report();
-    return { notes, images, remarks: remarks.map((remark) => Object.values(remark).join(' ')).sort() };
+  const folder = await FolderNotes.read(source);
+  const notes: Record<string, string | null> = {};
+  for (const { file, title } of folder.notes()) notes[title] = await folder.textOf(file, { addFile });
+  folder.remarkUnusedFiles();
+  const { images, remarks } = folder.report();
+  return { notes, images, remarks: remarks.map((remark) => Object.values(remark).join(' ')).sort() };
 }

@@ -12,7 +12,6 @@ import type { SharingDay } from './day.ts';
 import { VisitorPage } from './page.ts';
 import { Reader } from './reader.ts';
 
-
 const stepsOfPerson = 6;
 const [firstSecret, firstPublic] = [0x4e00, 0x7000];
 const secretRuns = /[\u4e00-\u6fff]+/g;

@@ -115,7 +115,7 @@ function answersOf(
   decided: LineTimes | undefined,
 ): Extract<Happening, { type: 'answer' }>[] {
   const askedMs = timeOf(round, asked) ?? -Infinity;
-const decidedMs = timeOf(round, decided) ?? Infinity;
+  const decidedMs = timeOf(round, decided) ?? Infinity;
   const place = ({ line, arrival }: Answer): Timing => {
     if (arrival !== undefined) return timingOf(round, arrival);
     const givenMs = Math.max(askedMs, localClockMs(line));

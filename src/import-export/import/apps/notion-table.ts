@@ -45,7 +45,9 @@ export async function notionTable(
   for (const row of body) {
     const cells = row.map((cell) => cellOf(cell, { file, source }));
     const page = await pages.take(row);
-    lines.push(lineOf(page === undefined ? cells : cells.with(pages.nameColumn, `[](${relativeAddressOf(page, file)})`)));
+    lines.push(
+      lineOf(page === undefined ? cells : cells.with(pages.nameColumn, `[](${relativeAddressOf(page, file)})`)),
+    );
     if (lines.length % rowsPerTurn === 0) await nextTurn(); // a long table must not delay a heartbeat
   }
   const top = lineOf(head.map((cell) => escaped(cell.trim()))) + lineOf(head.map(() => '---'));

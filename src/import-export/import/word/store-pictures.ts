@@ -40,7 +40,7 @@ export async function storePictures(
     return turned ?? part;
   }
 
-    const texts: string[] = [];
-    for (const text of pending.texts) texts.push(await withStoredPictures(text, store));
-    return { texts, ...attachments.counts(), ...remarks.list() };
+  const texts: string[] = [];
+  for (const text of pending.texts) texts.push(await withStoredPictures(text, store));
+  return { texts, ...attachments.counts(), ...remarks.list() };
 }

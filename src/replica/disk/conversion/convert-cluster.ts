@@ -64,13 +64,13 @@ async function writeNotes(
   if (problems.length > 0) return await makeDirectoryDurably(join(to, 'log'), files);
 
   await using store = (await openLogStore(join(to, 'log'), { ...logSizes, files })).store;
-    await store.write({
-      resetTo: index > 0 ? { index, term } : null,
-      truncateFrom: null,
-      entries,
-      hardState: { ...hardState, term: asTerm(Math.max(hardState.term, last.term)), commitIndex: index },
-      mustSync: true,
-    });
+  await store.write({
+    resetTo: index > 0 ? { index, term } : null,
+    truncateFrom: null,
+    entries,
+    hardState: { ...hardState, term: asTerm(Math.max(hardState.term, last.term)), commitIndex: index },
+    mustSync: true,
+  });
 }
 
 function withoutVoters({ configuration, last }: LegacyCluster, index: number): ConfigurationEntry {

@@ -32,7 +32,8 @@ export async function readLegacyState(chunks: AsyncIterable<Uint8Array>): Promis
   const source = chunks[Symbol.asyncIterator]();
   try {
     const blocks = new Blocks(source);
-    if (decodeString(await blocks.take(magic.length)) !== magic) throw damagedSnapshotError('it does not begin like one');
+    if (decodeString(await blocks.take(magic.length)) !== magic)
+      throw damagedSnapshotError('it does not begin like one');
     const state = await readState(blocks);
     await blocks.end();
     return state;

@@ -108,8 +108,7 @@ export class Keyboard {
   }
 
   /** A heading and its folded text are one block, as in a window. */
-  readonly lineBlockAt = (position: number): TextRange =>
-    expandToFolds(this.state, this.state.doc.lineAt(position));
+  readonly lineBlockAt = (position: number): TextRange => expandToFolds(this.state, this.state.doc.lineAt(position));
 
   readonly moveVertically = (range: SelectionRange): SelectionRange => range;
   readonly coordsAtPos = (): null => null;
