@@ -39,9 +39,9 @@ it('changes are rejected if they are cut short, need a longer base, or give too 
 it('millions of tiny steps, which compress to almost nothing, do not exhaust the heap', () => {
   const source = new URL('../../../src/storage/snapshot/snapshot-changes.ts', import.meta.url);
   const script = `
-    const { applyChanges } = await import(${JSON.stringify(source)});
+    const { applySnapshotChanges } = await import(${JSON.stringify(source)});
     const copyFirstByte = Buffer.from([0, 0, 0, 0, 1, 0, 0, 0]);
-    process.stdout.write(String(applyChanges(Buffer.from('a'), Buffer.alloc(16e6, copyFirstByte), Infinity).length));`;
+    process.stdout.write(String(applySnapshotChanges(Buffer.from('a'), Buffer.alloc(16e6, copyFirstByte), Infinity).length));`;
   const output = execFileSync(process.execPath, ['--max-old-space-size=64', '--input-type=module', '--eval', script]);
   expect(output.toString()).toBe('2000000');
 });
