@@ -33,7 +33,8 @@ export function folderCycles(imports: readonly FileImport[]): FileImport[][] {
 function graphOf(imports: readonly FileImport[]): Graph {
   const graph: Graph = new Map();
   for (const each of imports) {
-    const [from, to] = [each.from.split('/'), each.to.split('/')];
+    const from = each.from.split('/');
+    const to = each.to.split('/');
     const depth = from.findIndex((name, index) => name !== to[index]) + 1;
     const source = from.slice(0, depth).join('/');
     graph.getOrInsertComputed(source, () => new Map()).set(to.slice(0, depth).join('/'), each);

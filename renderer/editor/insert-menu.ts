@@ -54,7 +54,8 @@ const reopenMenu = ViewPlugin.define((view) => {
   return {
     // Dispatching isn't allowed during an update, so both steps are deferred.
     update({ startState, state, transactions }: ViewUpdate): void {
-      const [before, after] = [completionStatus(startState), completionStatus(state)];
+      const before = completionStatus(startState);
+      const after = completionStatus(state);
       const isRemote = transactions.some((each) => each.annotation(Transaction.remote) === true);
       if (isRemote && before !== null && after === null) {
         choice ??= selectedCompletion(startState)?.label;

@@ -46,7 +46,8 @@ class Taps implements PluginValue {
   }
 
   #end(): void {
-    const [view, tap] = [this.#view, this.#tap];
+    const view = this.#view;
+    const tap = this.#tap;
     this.#tap = null;
     if (tap === null || tap.event.defaultPrevented) return;
     readTouchedSelection(view);

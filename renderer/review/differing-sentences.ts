@@ -9,9 +9,11 @@ export function differingSentences(first: string, second: string): [string, stri
   const differences = wordDifferences(first, second);
   if (differences.length === 0) return [first, second];
   const places = differences.map(({ fromA, toA, fromB, toB }, index) => {
-    const [a, b] = [contextOf(first, { from: fromA, to: toA }), contextOf(second, { from: fromB, to: toB })];
+    const a = contextOf(first, { from: fromA, to: toA });
+    const b = contextOf(second, { from: fromB, to: toB });
     // The text around a difference is the same in both versions, and both show the same amount of it.
-    const [before, after] = [Math.max(a.before, b.before), Math.max(a.after, b.after)];
+    const before = Math.max(a.before, b.before);
+    const after = Math.max(a.after, b.after);
     const from = Math.max(fromA - before, differences[index - 1]?.toA ?? 0);
     const to = Math.min(toA + after, differences[index + 1]?.fromA ?? first.length);
     return [
@@ -39,7 +41,8 @@ function contextOf(text: string, { from, to }: TextRange): { before: number; aft
   const firstAt = Math.min(to - written.trimStart().length, text.length - 1);
   const lastAt = Math.max(firstAt, from + written.trimEnd().length - 1);
   const sentences = new Intl.Segmenter(undefined, { granularity: 'sentence' }).segment(nearby);
-  const [firstSentence, lastSentence] = [sentences.containing(firstAt - start), sentences.containing(lastAt - start)];
+  const firstSentence = sentences.containing(firstAt - start);
+  const lastSentence = sentences.containing(lastAt - start);
   if (firstSentence === undefined || lastSentence === undefined) return { before: 0, after: 0 };
   const before = text.slice(start + firstSentence.index, from);
   const after = text.slice(to, start + lastSentence.index + lastSentence.segment.length);
@@ -52,7 +55,8 @@ function contextOf(text: string, { from, to }: TextRange): { before: number; aft
 
 /** `ranges` are in order, and may overlap. */
 function excerptOf(text: string, ranges: readonly TextRange[]): string {
-  let [excerpt, end] = ['', 0];
+  let excerpt = '';
+  let end = 0;
   for (const { from, to } of [...ranges, { from: text.length, to: text.length }]) {
     const omitted = text.slice(end, from);
     const shown = text.slice(Math.max(from, end), to);

@@ -37,7 +37,8 @@ export function plainPreview(preview: string): string {
  * have.
  */
 export function previewBelowTitle({ title, preview }: { readonly title: string; readonly preview: string }): string {
-  const [whole, heading] = [plainPreview(preview), /^\s*#{1,6} +(.*)/.exec(preview)?.[1]?.trim()];
+  const whole = plainPreview(preview);
+  const heading = /^\s*#{1,6} +(.*)/.exec(preview)?.[1]?.trim();
   return (heading === title && whole.startsWith(title) && whole.slice(title.length).trim()) || whole;
 }
 

@@ -114,7 +114,8 @@ function strandedBy(removal: Removal, typing: ChangeSet): StrandedTyping[] {
 /** Returns the line and the word around `typed`, in that order, as far as they lie within `removed`. */
 function lostContexts(text: Text, typed: TextRange, removed: TextRange, hasGaps: boolean): Context[] {
   const slice = (from: number, to: number): string => withoutCriticMarks(text.sliceString(from, to));
-  const [lineStart, lineEnd] = [text.lineAt(typed.from).from, text.lineAt(typed.to).to];
+  const lineStart = text.lineAt(typed.from).from;
+  const lineEnd = text.lineAt(typed.to).to;
   const head = slice(Math.max(removed.from, lineStart), typed.from);
   const tail = slice(typed.to, Math.min(removed.to, lineEnd));
   const contexts: Context[] = [];
@@ -198,7 +199,8 @@ function restore({ changes, before, after: text }: Removal, typing: StrandedTypi
 
 /** Returns the part of a gap that belongs to the same word or line as the typing on either side of it. */
 function textToRestore(text: Text, { from, to }: TextRange, separator: Separator): string {
-  const [hasTail, hasHead] = [!isSeparator(text, from - 1, separator), !isSeparator(text, to, separator)];
+  const hasTail = !isSeparator(text, from - 1, separator);
+  const hasHead = !isSeparator(text, to, separator);
   const gap = withoutCriticMarks(text.sliceString(from, to));
   const [first = '', ...rest] = gap.split(separator === ' ' ? wordBreak : '\n');
   if (rest.length === 0) return hasTail || hasHead ? first : '';

@@ -113,7 +113,8 @@ export class LastSeen {
 
   /** Compensates for clock changes, which must neither make a member look absent nor mask an absence for a year. */
   #followDate(): void {
-    const [skippedMs, nowMs] = [this.#skipped.takeMs(), this.#clock.dateMs()];
+    const skippedMs = this.#skipped.takeMs();
+    const nowMs = this.#clock.dateMs();
     const shifted = (atMs: number): number => Math.min(atMs + skippedMs, nowMs);
     for (const sighting of Object.values(this.#sightings)) {
       sighting.atMs = shifted(sighting.atMs);
@@ -123,12 +124,14 @@ export class LastSeen {
 
   #refresh({ self, consensus, connected, progress, identity, recovery }: SightingParts): void {
     this.#followDate();
-    const [nowMs, raft] = [this.#clock.dateMs(), consensus.status()];
+    const nowMs = this.#clock.dateMs();
+    const raft = consensus.status();
     const isAfterSleep = this.#isAfterSleep();
     const sequences = new Map(consensus.snapshotMetadata()?.sessions);
     const log = { cluster: identity.id, epoch: recovery.epoch };
     const others = membersOf(raft.configuration).filter((member) => member !== self);
-    const [before, presentBefore] = [this.#sightings, this.#present];
+    const before = this.#sightings;
+    const presentBefore = this.#present;
     this.#present = others.filter((member) => connected.has(member));
     this.#sightings = {};
     for (const member of others) {

@@ -230,7 +230,8 @@ export class LeaveCoordinator {
 async function commitPendingChanges({ parts }: Cluster, stallMs: number): Promise<number> {
   const { clock, commitProgress, consensus, documents } = parts;
   if (documents.waitingCount() === 0 || consensus.status().leader === null) return 0;
-  const [limit, startMs] = [commitProgress.stallLimit(stallMs), clock.awakeMs()];
+  const limit = commitProgress.stallLimit(stallMs);
+  const startMs = clock.awakeMs();
   await waitUntil(parts, () => documents.waitingCount() === 0 || clock.awakeMs() >= deadlineOf(limit, startMs));
   return Math.round(clock.awakeMs() - Math.max(startMs, commitProgress.lastMs));
 }

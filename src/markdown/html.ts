@@ -249,7 +249,9 @@ class HtmlWriter {
   }
 
   #ownMarkup(node: SyntaxNode): Markup {
-    const [note, target, name] = [this.#note, this.#target, nameOf(node)];
+    const note = this.#note;
+    const target = this.#target;
+    const name = nameOf(node);
     if (isFixed(name)) return fixedMarkup[name];
     if (hasNoElement(name)) return contentOnly;
     switch (name) {

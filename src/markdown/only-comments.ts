@@ -35,7 +35,8 @@ export function* differsOnlyInComments(
   // Only the canonical, escaped form is guaranteed to be inert for everything else that parses the note.
   const isOwn = ({ signature, text, source }: NoteComment): boolean =>
     signature !== null && mayChange({ signature, text, source }) && source === writeComment(signature, text);
-  const [old, changed] = [yield* commentedNote(before), yield* commentedNote(after)];
+  const old = yield* commentedNote(before);
+  const changed = yield* commentedNote(after);
   return (
     old.bare.text === changed.bare.text &&
     marksOfOthers(old, isOwn) === marksOfOthers(changed, isOwn) &&

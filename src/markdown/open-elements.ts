@@ -41,7 +41,8 @@ export class OpenElements {
   /** Returns the HTML for an end tag. A tag in a deeper element, such as an item, takes effect after that element. */
   endDetails(levelsUp: number): string {
     const index = this.#elements.map(({ details }) => details > 0).lastIndexOf(true);
-    const [container, inner] = [this.#elements[index], this.#elements[index + 1]];
+    const container = this.#elements[index];
+    const inner = this.#elements[index + 1];
     if (container === undefined) return '';
     container.details -= 1;
     if (inner === undefined || index === this.#elements.length - 1 - levelsUp) return detailsEnd;

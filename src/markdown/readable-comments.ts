@@ -34,7 +34,8 @@ export const inlineCommentsAsMarkdown = (text: string): string =>
 
 function inlineComments(text: string, escape: (words: string) => string): string {
   if (!mayHaveCriticMarks(text)) return text;
-  let [result, done] = ['', 0];
+  let result = '';
+  let done = 0;
   for (const { type, from, to, source } of criticMarksOf(ParsedNote.of(text))) {
     result += text.slice(done, from) + (type === 'comment' ? `〔${escape(signedText(source))}〕` : '');
     done = to;

@@ -83,7 +83,8 @@ export class ReadableText {
 
   #readLine(text: string, from: number, isInTable: boolean): ReadableLine {
     const [marks = '', quotes = '', indent = '', item = '', tick, hashes = ''] = lineMarks.exec(text) ?? [];
-    const [textFrom, to] = [from + (marks.trim() === '' ? 0 : marks.length), from + text.length];
+    const textFrom = from + (marks.trim() === '' ? 0 : marks.length);
+    const to = from + text.length;
     const bullet = item.length === 1 ? '•' : item;
     const marker = tick === undefined ? bullet : tick === ' ' ? '☐' : '☑';
     this.#show(from, textFrom, '');

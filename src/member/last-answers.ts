@@ -19,7 +19,8 @@ interface StoppedMember {
  * should not start with these notes.
  */
 export async function lastAnswersOf(member: StoppedMember, shown: ReadonlySet<NoteId>): Promise<LastAnswers | null> {
-  const [parts, status] = [member.lifecycle.readyCluster?.parts, member.status()];
+  const parts = member.lifecycle.readyCluster?.parts;
+  const status = member.status();
   if (parts === undefined || status.cluster?.agreement.state !== 'agreed' || wasLeftBehind(status)) return null;
   const notes = parts.noteList.lines();
   const open = notes

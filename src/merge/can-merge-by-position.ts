@@ -81,7 +81,8 @@ export function interruptsSplit(base: Text, theirs: ChangeSet, own: ChangeSet): 
     const describeSplit = (first: Splice, last: Splice): boolean =>
       (movesWord(base, first, last) || movesWord(base, last, first)) &&
       keptWordsBetween(base, near, first, last) <= maxChanceWords;
-    const [before, after] = [near.filter((spot) => spot.from <= from), near.filter((spot) => spot.to >= from)];
+    const before = near.filter((spot) => spot.from <= from);
+    const after = near.filter((spot) => spot.to >= from);
     return before.some((first) => after.some((last) => describeSplit(first, last)));
   });
 }
@@ -197,7 +198,8 @@ function lineRulesAgree(base: Text, spots: readonly ChangedSpot[]): boolean {
   const settled = changesOf([...withinLines]);
   const judgedOf = (isOwn: boolean): ChangeSet =>
     changesOf(spots.filter((spot) => spot.isOwn === isOwn && !withinLines.has(spot))).map(settled);
-  const [theirs, own] = [judgedOf(false), judgedOf(true)];
+  const theirs = judgedOf(false);
+  const own = judgedOf(true);
   if (theirs.empty || own.empty) return true;
 
   const start = applyChanges(settled, base);

@@ -26,7 +26,8 @@ interface KnownLines {
  */
 export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditRef[]): Text | null {
   const [first, second] = orderSides(theirs, own);
-  const [firstLines, secondLines] = [stampedLinesOf(first), stampedLinesOf(second)];
+  const firstLines = stampedLinesOf(first);
+  const secondLines = stampedLinesOf(second);
   const earlier = [...first.earlier, ...second.earlier];
   const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
   const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.vector, stamp) && hasSeen(own.vector, stamp);
@@ -81,7 +82,8 @@ function linesAfter(known: KnownLines, isCommon: (stamp: Stamp) => boolean, furt
  * text for a line.
  */
 function isLaterInLog(a: Stamp, b: Stamp): boolean {
-  const [first, second] = [a.logged ?? a, b.logged ?? b];
+  const first = a.logged ?? a;
+  const second = b.logged ?? b;
   return isLogWriter(first.writer) && first.writer === second.writer && first.step > second.step;
 }
 

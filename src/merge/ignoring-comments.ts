@@ -116,13 +116,15 @@ function changeAroundComments(source: Text, wanted: string, deleted: ReadonlySet
   const bare = bareByLine(source);
   if (bare.text === wanted) return ChangeSet.empty(source.length);
   const edit = headlessEditor(bare.text).update({ changes: wordSplices(bare.text, wanted) });
-  const [before, after] = [new SearchableText(bare.text), new SearchableText(wanted)];
+  const before = new SearchableText(bare.text);
+  const after = new SearchableText(wanted);
   const targets = new Map<CriticMark, number | null>();
   for (const { places, comments } of threadsOf(bare.marks).threads) {
     const isDeleted = comments.every((comment) => deleted.has(comment.source));
     const copies = new Set<string>();
     for (const place of places) {
-      const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
+      const from = bare.positionOf(place.from);
+      const to = bare.positionOf(place.to);
       const line = edit.startState.doc.lineAt(from);
       let shift = places.length > 1 && to <= line.to ? shiftOfVersion(line, wanted) : null;
       if (shift === null && from < to && edit.changes.touchesRange(from, to) !== false) {

@@ -46,7 +46,8 @@ export function positionMerger(theirs: StampedNote, own: StampedNote, arrived: r
     lastEdit: lastUnseenEdit(note, other),
   });
   const [a, b] = orderSides(theirs, own);
-  const [first, second] = [parted(a, b), parted(b, a)];
+  const first = parted(a, b);
+  const second = parted(b, a);
   // If a side's only new keystrokes have already reached the other side, the merge must not wait for a pause.
   const hasOnlyLateKeys = arrived.length > 0 && (theirs.text.eq(base) || own.text.eq(base));
   if (!hasOnlyLateKeys && !needsPositionalMerge(base, first.changes, second.changes)) return null;
@@ -91,7 +92,8 @@ function mergedLines(first: PartedVersion, second: PartedVersion, stamp: Stamp):
     const lines = stampedLinesOf(applyStep(side.note, other.changes.map(side.changes), stamp, name));
     return lines.map((line) => (line.stamp === stamp ? { ...line, edit: other.lastEdit } : line));
   };
-  const [ofFirst, ofSecond] = [takes(first, second), takes(second, first)];
+  const ofFirst = takes(first, second);
+  const ofSecond = takes(second, first);
   const ids = new Map([first, second].map((side) => [side, new Set(stampedLinesOf(side.note).map(({ id }) => id))]));
   const has = (side: PartedVersion, { id }: StampedLine): boolean => ids.get(side)?.has(id) === true;
   return ofFirst.map((line, i) => {

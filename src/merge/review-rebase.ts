@@ -67,7 +67,8 @@ export function reviewRebase(
   );
   if (passages.length === 0) return null;
 
-  const [stamp, lines] = [nextStamp(), stampedLinesOf(present)];
+  const stamp = nextStamp();
+  const lines = stampedLinesOf(present);
   const added = passages.map((passage) => {
     const written = [textAfter(theirs, passage, base), textAfter(own.changes, passage, base)] as const;
     const { start, text, versions } = findSuspectSentences(textAfter(rebased, passage, base), written);

@@ -264,7 +264,8 @@ export class Log {
       const { index, term } = entry;
       if (index !== lastIndex + 1) invariant(false, `entry ${index} follows ${lastIndex}`);
       if (term < lastTerm) invariant(false, `term ${term} follows term ${lastTerm}`);
-      [lastIndex, lastTerm] = [index, term];
+      lastIndex = index;
+      lastTerm = term;
       bytes += entryBytes(entry);
       this.#bytes.set(at + position, bytes);
       // Restored entries may lie before the snapshot, whose configuration is already known.

@@ -68,7 +68,8 @@ class PackedEntries implements EntryRun {
     const member = authors[row];
     if (typeof member !== 'string') return member;
     const payload = payloads.subarray(row === 0 ? 0 : ends[row - 1], ends[row]);
-    const [term, sequence] = [asTerm(terms[row] ?? 0), asSequence(sequences[row] ?? 0)];
+    const term = asTerm(terms[row] ?? 0);
+    const sequence = asSequence(sequences[row] ?? 0);
     return { kind: 'command', index: asLogIndex(firstIndex + row), term, member, sequence, payload };
   }
 

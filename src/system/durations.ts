@@ -33,7 +33,8 @@ export class Stopwatch {
   }
 
   get elapsedMs(): number {
-    const [awakeMs, uptimeMs] = [this.#clock.awakeMs() - this.#awakeMs, this.#clock.uptimeMs() - this.#uptimeMs];
+    const awakeMs = this.#clock.awakeMs() - this.#awakeMs;
+    const uptimeMs = this.#clock.uptimeMs() - this.#uptimeMs;
     // Only uptime is guaranteed to include sleep.
     return uptimeMs > awakeMs + uptimeStepMs ? uptimeMs : awakeMs;
   }

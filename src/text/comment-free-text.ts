@@ -21,8 +21,10 @@ export class CommentFreeText {
       parts.push({ from, to, at: text.length });
       text += source.slice(from, to);
     }
-    [this.text, this.parts] = [text, parts];
-    [this.marks, this.sourceLength] = [marks, source.length];
+    this.text = text;
+    this.parts = parts;
+    this.marks = marks;
+    this.sourceLength = source.length;
   }
 
   /** Maps a character's position in `text` to the source. */
@@ -45,7 +47,8 @@ export class CommentFreeText {
   splicesFor({ from, to, insert }: Splice): Splice[] {
     const start = from === to ? this.#betweenPassages(from) : this.sourceOf(from);
     const [first = ''] = this.text.slice(from, to);
-    const [rest, end] = [start + first.length, from === to ? start : this.sourceOf(to - 1) + 1];
+    const rest = start + first.length;
+    const end = from === to ? start : this.sourceOf(to - 1) + 1;
     const deletions = this.parts
       .slice(this.#lastIndexUpTo('from', start), this.#lastIndexUpTo('from', end) + 1)
       .map((part) => ({ from: Math.max(rest, part.from), to: Math.min(end, part.to), insert: '' }));

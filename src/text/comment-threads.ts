@@ -142,7 +142,8 @@ function tailsOf(marks: readonly CriticMark[], read: ReadonlyMap<string, NoteCom
   for (const mark of marks) {
     const comments = mark.type === 'comment' ? [read.get(mark.source) ?? readComment(mark.source)] : [];
     const last = tails.at(-1);
-    const [before, own] = [last?.comments[0]?.signature?.thread, comments[0]?.signature?.thread];
+    const before = last?.comments[0]?.signature?.thread;
+    const own = comments[0]?.signature?.thread;
     const isAdjacent = mark.type === 'comment' && last?.first.type !== 'start' && last?.tail.at(-1)?.to === mark.from;
     if (isAdjacent && (before ?? own) === (own ?? before)) {
       last.tail.push(mark);

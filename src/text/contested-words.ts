@@ -51,7 +51,8 @@ export function replacementsOf(changes: ChangeSet): Splice[] {
 
 function widenToWords({ from, to }: Splice, text: Text): TextRange {
   const isInWord = (at: number): boolean => wouldJoinWords(text.sliceString(at - 2, at), text.sliceString(at, at + 2));
-  let [start, end] = [from, to];
+  let start = from;
+  let end = to;
   while (from - start < maxWordLength && isInWord(start)) start -= 1;
   while (end - to < maxWordLength && isInWord(end)) end += 1;
   return { from: start, to: end };

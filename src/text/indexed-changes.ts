@@ -75,7 +75,8 @@ export class ComposedChanges extends IndexedChanges<ComposedRange> {
 
   add(next: ChangeSet): void {
     const { ranges } = this;
-    let [start, end] = [Infinity, Infinity];
+    let start = Infinity;
+    let end = Infinity;
     next.iterChangedRanges((from, to) => ([start, end] = [Math.min(start, from), to]));
     let first = firstIndex(ranges, ({ newTo }) => newTo >= start);
     let last = firstIndex(ranges, ({ newFrom }) => newFrom > end);
@@ -108,7 +109,8 @@ export class ComposedChanges extends IndexedChanges<ComposedRange> {
 
 /** Returns the index of the first item that passes `test`, or else the length. All later items must pass it too. */
 export function firstIndex<Item>(items: readonly Item[], test: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (test(items[middle] as Item)) high = middle;

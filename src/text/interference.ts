@@ -22,7 +22,8 @@ export function interferesWith(merge: ChangeSet, edits: Edit, text: Text): boole
   merge.iterChanges((from, to, _fromB, _toB, inserted) => {
     places.push({ from, to, isAfterWord: from === to && /^\s/.test(inserted.sliceString(0, 1)) });
   });
-  let [next, isDisturbed] = [0, false];
+  let next = 0;
+  let isDisturbed = false;
   edits.changes.desc.iterChangedRanges((from, to) => {
     const start = from - wordLength(text.sliceString(Math.max(0, from - maxWordLength), from), wordBefore);
     const end = to + wordLength(text.sliceString(to, to + maxWordLength), wordAfter);
@@ -72,7 +73,8 @@ export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean 
 function extendsDeletedWord(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
   const deleted = deletedRanges(deleting);
   if (deleted.length === 0) return false;
-  let [next, extendsWord] = [0, false];
+  let next = 0;
+  let extendsWord = false;
   typing.iterChanges((at, _to, _fromB, _toB, inserted) => {
     while ((deleted[next]?.to ?? Infinity) < at) next += 1;
     const from = deleted[next]?.from ?? Infinity;
@@ -91,12 +93,14 @@ function typesInDeletedPassage(typing: ChangeSet, deleting: ChangeSet, text: Tex
     if (from < to && includesWordStart({ from, to }, text)) passages.push({ from, to, replacement });
   });
   if (passages.length === 0) return false;
-  let [next, joinsWord] = [0, false];
+  let next = 0;
+  let joinsWord = false;
   typing.iterChanges((from, to, _fromB, _toB, inserted) => {
     while ((passages[next]?.to ?? Infinity) < to) next += 1;
     const passage = passages[next];
     if (passage === undefined || from < passage.from) return;
-    const [words, replacement] = [inserted.toString(), passage.replacement.toString()];
+    const words = inserted.toString();
+    const replacement = passage.replacement.toString();
     const before = text.sliceString(passage.from - 2, passage.from) + replacement;
     const after = text.sliceString(passage.to, passage.to + 2);
     if (passage.from < from) joinsWord ||= wouldJoinWords(before, words);
@@ -109,7 +113,8 @@ function typesInDeletedPassage(typing: ChangeSet, deleting: ChangeSet, text: Tex
 function typesOnDeletedLine(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
   const deleted = deletionsAcrossLines(deleting, text);
   if (deleted.length === 0) return false;
-  let [next, types] = [0, false];
+  let next = 0;
+  let types = false;
   typing.iterChanges((from, _to, _fromB, _toB, inserted) => {
     const line = text.lineAt(from);
     while ((deleted[next]?.to ?? Infinity) < line.to) next += 1;

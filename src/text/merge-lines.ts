@@ -61,13 +61,15 @@ function withoutConflict(
 
 function lineChanges(base: readonly string[], changed: readonly string[], side: LineChange['side']): LineChange[] {
   const changes: LineChange[] = [];
-  let [from, fromChanged] = [0, 0];
+  let from = 0;
+  let fromChanged = 0;
   for (const [to, toChanged] of [...matchLines(base, changed), [base.length, changed.length] as const]) {
     if (toChanged > fromChanged) changes.push({ side, from, to, growth: toChanged - fromChanged - (to - from) });
     // Delete line by line, so that a change on the other side restores only that line.
     else for (let line = from; line < to; line += 1) changes.push({ side, from: line, to: line + 1, growth: -1 });
     if (base[to] !== changed[toChanged]) changes.push({ side, from: to, to: to + 1, growth: 0 });
-    [from, fromChanged] = [to + 1, toChanged + 1];
+    from = to + 1;
+    fromChanged = toChanged + 1;
   }
   return changes;
 }

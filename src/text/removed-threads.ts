@@ -34,7 +34,8 @@ export function threadRemovals(change: TextChange, intent?: EditIntent): ThreadR
   const marks = criticMarksIn(change.after.toString());
   const sources = new Set(marks.map(({ source }) => source));
   const remaining = new Map(threadsOf(marks).threads.map((thread) => [thread.key, thread]));
-  const [joined, separate] = [IndexedChanges.of(change.changes, false), IndexedChanges.of(change.changes)];
+  const joined = IndexedChanges.of(change.changes, false);
+  const separate = IndexedChanges.of(change.changes);
   return threadsOf(criticMarksIn(change.before.toString())).threads.flatMap((thread) => {
     const removed = thread.comments.filter(({ source }) => !sources.has(source));
     if (removed.length === 0) return [];

@@ -34,7 +34,9 @@ const longRunWords = 4;
 
 /** Returns what choosing a side leaves of the passage, without comments. Null means that the passage is removed. */
 export function sideWithLaterEdits({ text, isAsMerged, sides }: MergedPassage, side: 0 | 1): string | null {
-  const [present, chosen, other] = [withoutCriticMarks(text), sides[side].text, sides[side === 0 ? 1 : 0].text];
+  const present = withoutCriticMarks(text);
+  const chosen = sides[side].text;
+  const other = sides[side === 0 ? 1 : 0].text;
   if (isAsMerged || present === chosen || present === other) return chosen;
   const edits = new LaterEdits(tokenise(present), tokenise(chosen ?? ''), tokenise(other ?? ''));
   if (edits.isEmpty) return chosen;
@@ -61,7 +63,9 @@ class LaterEdits {
   readonly #deleted: ReadonlySet<Token>;
 
   constructor(present: readonly Token[], chosen: readonly Token[], other: readonly Token[]) {
-    [this.#present, this.#chosen, this.#other] = [present, chosen, other];
+    this.#present = present;
+    this.#chosen = chosen;
+    this.#other = other;
     const copies = matchBoth(present, chosen, other) ?? matchBoth(present, other, chosen);
     this.#isRepeated = copies !== null;
     this.#withChosen = copies === null ? match(chosen, present) : only(chosen, copies);
@@ -81,7 +85,8 @@ class LaterEdits {
 
   onChosenSide(): Token[] {
     const result: Token[] = [];
-    let [inChosen, inPresent] = [0, 0];
+    let inChosen = 0;
+    let inPresent = 0;
     for (const [i, token] of [...this.#present, undefined].entries()) {
       const counterpart = token && this.#withChosen.get(token);
       if (token !== undefined && counterpart === undefined) continue;
@@ -90,7 +95,8 @@ class LaterEdits {
       const followsTyping = between.slice(-1).some((last) => this.#typed.has(last));
       const kept = followsTyping ? token : counterpart;
       result.push(...between, ...(kept === undefined ? [] : [kept]));
-      [inChosen, inPresent] = [end + 1, i + 1];
+      inChosen = end + 1;
+      inPresent = i + 1;
     }
     return result;
   }
@@ -187,13 +193,16 @@ function append(text: string, token: Token): string {
 
 function match(a: readonly Token[], b: readonly Token[]): Matches {
   const matches = new Map<Token, Token>();
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   for (const { added, removed, count } of diffArrays([...a], [...b], { comparator: (x, y) => x.text === y.text })) {
     for (let n = 0; n < count && !added && !removed; n += 1) {
-      const [first, second] = [a[i + n], b[j + n]];
+      const first = a[i + n];
+      const second = b[j + n];
       if (first !== undefined && second !== undefined) matches.set(first, second).set(second, first);
     }
-    [i, j] = [i + (added ? 0 : count), j + (removed ? 0 : count)];
+    i = i + (added ? 0 : count);
+    j = j + (removed ? 0 : count);
   }
   return matches;
 }

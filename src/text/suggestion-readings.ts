@@ -53,7 +53,8 @@ export class SuggestionReadings {
     const indexed = IndexedChanges.of(changes);
     const kept = new Map<string, KnownReading>();
     for (const [key, known] of this.#known) {
-      const [from, to] = [known.from + known.shift, known.to + known.shift];
+      const from = known.from + known.shift;
+      const to = known.to + known.shift;
       if (indexed.touching(from, to).length === 0)
         kept.set(key, { ...known, shift: indexed.mapPos(from, 1) - known.from });
     }
@@ -76,7 +77,8 @@ function isSameThread({ suggestion: { thread: known }, shift }: SuggestionReadin
 /** Returns the part of the note where an edit could change a reading. */
 function rangeRead(suggestion: Suggestion, doc: Text): TextRange {
   const { thread, before, after, changes } = suggestion;
-  const [[place, ...copies], [change]] = [thread.places, changes];
+  const [place, ...copies] = thread.places;
+  const [change] = changes;
   if (change === undefined || place.start === null || copies.length > 0) {
     const mayBePresent = place.start === null || after.startsWith(before) || after.endsWith(before);
     return linesRead(suggestion, mayBePresent ? Math.max(before.length, after.length) : before.length, doc);
@@ -104,16 +106,19 @@ function linesRead({ thread: { places }, before }: Suggestion, sought: number, d
 function wordsRead({ passage, from, to, insert }: SuggestedChange, doc: Text): TextRange {
   // The thread's own comment follows the passage, and contains both wordings.
   const reach = 2 * (passage.to - passage.from + insert.length) + roomForMarks;
-  const [start, end] = [Math.max(0, passage.from - reach), Math.min(doc.length, passage.to + reach)];
+  const start = Math.max(0, passage.from - reach);
+  const end = Math.min(doc.length, passage.to + reach);
   const bare = new CommentFreeText(doc.sliceString(start, end));
   const { text } = bare;
   const at = (position: number): number => bare.positionOf(position - start);
-  const [first, last] = [at(passage.from), at(passage.to)];
+  const first = at(passage.from);
+  const last = at(passage.to);
   const wording = text.slice(first, at(from)) + insert + text.slice(at(to), last);
   // The differing first characters keep a common start from shortening the common end.
   const matchBefore = commonEnds(`<${text.slice(0, last)}`, `>${wording}`).end;
   const matchAfter = commonEnds(text.slice(first), wording).start;
-  const [left, right] = [Math.min(first, last - matchBefore), Math.max(last, first + matchAfter)];
+  const left = Math.min(first, last - matchBefore);
+  const right = Math.max(last, first + matchAfter);
   const wordBefore = left - (/\s?\S*$/.exec(text.slice(Math.max(0, left - tokenReach), left))?.[0].length ?? 0);
   const wordAfter = right + (/^\S*\s?/.exec(text.slice(right, right + tokenReach))?.[0].length ?? 0);
   return {

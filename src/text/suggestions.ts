@@ -206,7 +206,8 @@ const roomForMarks = 500;
  */
 function isInserted({ from, to }: TextRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
   if (!after.startsWith(before) && !after.endsWith(before)) return false;
-  const [wanted, reach] = [wordsAndSigns(after), after.length + roomForMarks];
+  const wanted = wordsAndSigns(after);
+  const reach = after.length + roomForMarks;
   const bareText = (start: number, end: number): string => withoutCriticMarks(note.slice(Math.max(0, start), end));
   // Read one extra character, to check for a word boundary.
   const found = after.startsWith(before)

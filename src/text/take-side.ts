@@ -30,7 +30,9 @@ function withMarksOf(present: string, wanted: string): string {
   const marks = criticMarksIn(present);
   if (marks.length === 0) return wanted;
   const changes = diffText(Text.of(withoutCriticMarks(present).split('\n')), Text.of(wanted.split('\n')));
-  let [result, copied, marksLength] = ['', 0, 0];
+  let result = '';
+  let copied = 0;
+  let marksLength = 0;
   for (const { type, from, source } of marks) {
     const at = Math.max(copied, changes.mapPos(from - marksLength, type === 'start' ? -1 : 1));
     result += wanted.slice(copied, at) + source;

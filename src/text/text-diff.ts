@@ -26,23 +26,29 @@ const longestShortDifference = 200_000;
 
 export function diffText(before: Text, after: Text): ChangeSet {
   const places: Splice[] = [];
-  const [oldText, newText] = [before.toString(), after.toString()];
-  let [from, fromAfter] = [0, 0];
+  const oldText = before.toString();
+  const newText = after.toString();
+  let from = 0;
+  let fromAfter = 0;
   const compareUpTo = (to: number, toAfter: number): void => {
-    const [a, b] = [oldText.slice(from, to), newText.slice(fromAfter, toAfter)];
+    const a = oldText.slice(from, to);
+    const b = newText.slice(fromAfter, toAfter);
     if (a !== b) {
       const { start, end } = outsideOfComments(commonTextEnds(a, b), [a, b]);
       places.push({ from: from + start, to: to - end, insert: b.slice(start, b.length - end) });
     }
-    [from, fromAfter] = [to, toAfter];
+    from = to;
+    fromAfter = toAfter;
   };
-  const [oldLines, newLines] = [before.toJSON(), after.toJSON()];
+  const oldLines = before.toJSON();
+  const newLines = after.toJSON();
   const pairs = matchLines(oldLines, newLines);
   for (const [n, [i, j]] of pairs.entries()) {
     // Skipping the inside of unchanged passages halves the time for a note of 1 MB.
     const adjoins = (step: number): boolean => pairs[n + step]?.[0] === i + step && pairs[n + step]?.[1] === j + step;
     if (oldLines[i] === newLines[j] && adjoins(-1) && adjoins(1)) continue;
-    const [a, b] = [before.line(i + 1), after.line(j + 1)];
+    const a = before.line(i + 1);
+    const b = after.line(j + 1);
     compareUpTo(a.from, b.from);
     compareUpTo(a.to, b.to);
   }

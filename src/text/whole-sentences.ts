@@ -42,7 +42,8 @@ export function wholeSentences(
 
 /** Whether accepting `accepted` leaves nothing of `other` missing: it makes the same change, or is its author's alternative. */
 function standsInFor(accepted: Suggestion, other: Suggestion): boolean {
-  const [a, b] = [accepted.changes[0], other.changes[0]];
+  const a = accepted.changes[0];
+  const b = other.changes[0];
   if (a === undefined || a.from !== b?.from || a.to !== b.to) return false;
   return a.insert === b.insert || authorOf(accepted) === authorOf(other);
 }
@@ -79,7 +80,8 @@ function groupBySentence(all: readonly Suggestion[], note: string): Suggestion[]
   const latest = new Map<string, { readonly group: Suggestion[]; readonly sentence: number }>();
   for (const suggestion of all) {
     const [place] = suggestion.thread.places;
-    const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
+    const from = bare.positionOf(place.from);
+    const to = bare.positionOf(place.to);
     const previous = latest.get(authorOf(suggestion));
     const group = previous !== undefined && sentenceAt(from) <= previous.sentence ? previous.group : [];
     if (group.length === 0) groups.push(group);

@@ -83,14 +83,16 @@ class WordDiff {
    */
   #changedParts(range: Difference, split: (text: string) => string[], separatorLength: number): Difference[] {
     const [before, after] = this.#textsOf(range);
-    const [partsA, partsB] = [split(before), split(after)];
+    const partsA = split(before);
+    const partsB = split(after);
     const startsA = startsOf(partsA, range.fromA, separatorLength);
     const startsB = startsOf(partsB, range.fromB, separatorLength);
     const changed: Difference[] = [];
     let { fromA, fromB } = range;
     const compareUpTo = (toA = 0, toB = 0): void => {
       if (this.#before.slice(fromA, toA) !== this.#after.slice(fromB, toB)) changed.push({ fromA, toA, fromB, toB });
-      [fromA, fromB] = [toA, toB];
+      fromA = toA;
+      fromB = toB;
     };
     for (const [i, j] of matchLines(partsA, partsB)) {
       compareUpTo(startsA[i], startsB[j]);
@@ -125,9 +127,11 @@ class WordDiff {
     let { fromA, fromB } = range;
     for (const { value, added, removed } of parts) {
       const { length } = value.join('');
-      const [toA, toB] = [added ? fromA : fromA + length, removed ? fromB : fromB + length];
+      const toA = added ? fromA : fromA + length;
+      const toB = removed ? fromB : fromB + length;
       if (added || removed) changes.push({ fromA, toA, fromB, toB });
-      [fromA, fromB] = [toA, toB];
+      fromA = toA;
+      fromB = toB;
     }
     return changes;
   }

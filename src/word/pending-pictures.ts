@@ -30,7 +30,8 @@ export async function withStoredPictures(
   text: string,
   store: (index: number) => Promise<string | null>,
 ): Promise<string> {
-  let [result, end] = ['', 0];
+  let result = '';
+  let end = 0;
   for (const { 0: source, 1: description = '', 2: number, index } of text.matchAll(pendingPicture)) {
     const name = await store(Number(number));
     result += text.slice(end, index) + markdownOf(name, description);

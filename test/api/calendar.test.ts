@@ -20,7 +20,8 @@ it.each([
   ['Australia/Lord_Howe', '2027-04-04', 24.5],
 ])('in %s, %s lasts %d hours, from its first to its last millisecond', (zone, day, hours) => {
   vi.stubEnv('TZ', zone);
-  const [start, end] = [startOfDay(day), startOfDay(addDays(day, 1))];
+  const start = startOfDay(day);
+  const end = startOfDay(addDays(day, 1));
   expect((end - start) / 3_600_000).toBe(hours);
   expect([start - 1, start, end - 1, end].map(dayAt)).toEqual([addDays(day, -1), day, day, addDays(day, 1)]);
 });

@@ -14,7 +14,9 @@ const createNote = (digit: string) => ({ type: 'create-note', note: digit.repeat
 it.each([1, supportedFeatureLevel])('generated entries continue a log of level %i at that level', async (level) => {
   const folder = await mkdtemp(join(tmpdir(), 'raftpad-bench-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const [index, term, member] = [asLogIndex(1), asTerm(1), asMemberId('ana')];
+  const index = asLogIndex(1);
+  const term = asTerm(1);
+  const member = asMemberId('ana');
   const payload = encodeAtLevel(createNote('a'), level);
   const entry: CommandEntry = { kind: 'command', index, term, member, sequence: asSequence(1), payload };
   const hardState = { epoch: 0, term, votedFor: null, commitIndex: index };

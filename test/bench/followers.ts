@@ -39,7 +39,8 @@ async function startFollowers(laptops: Laptops, version: { readonly bundle?: str
     if (self.member !== cluster?.leader) clients.push(await ControlClient.connect(member.dataDirectory));
     member.client.close();
   }
-  const [author, reader] = [clients[0]!, clients[1]!];
+  const author = clients[0]!;
+  const reader = clients[1]!;
   const { note } = await reader.call('notes.create', { title: 'Minutes' });
   await author.call('notes.read', { note, linearizable: true });
   await reader.call('subscribe', { topics: ['document'] });

@@ -115,7 +115,9 @@ export class GrpcConnection {
 
 /** HPACK (RFC 7541): the first request adds each header to the dynamic table, and later ones refer to it by index. */
 function encodeHeaders({ host, pathname }: URL): { first: Buffer; repeated: Buffer } {
-  const [addToTable, indexed, staticTableLength] = [0x40, 0x80, 61];
+  const addToTable = 0x40;
+  const indexed = 0x80;
+  const staticTableLength = 61;
   const headers = Object.entries({
     ':method': 'POST',
     ':scheme': 'http',

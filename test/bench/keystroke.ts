@@ -234,7 +234,8 @@ async function measureAmongThreads({ ana, bosMember, note }: AppPair, comment: s
     const mark = writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: String(100_000 + i) }, comment);
     return `We meet at the {==station==}${mark} and take the train. ${'The weather changes quickly. '.repeat(8)}\n\n`;
   });
-  const [insert, text] = [paragraphs.join(''), await ana.text()];
+  const insert = paragraphs.join('');
+  const text = await ana.text();
   while ((await bosMember.call('notes.read', { note })).text !== text) await wait(100);
   await bosMember.call('notes.edit', { note, splices: [{ from: 0, to: text.length, insert }], committed: true });
   await ana.untilText(insert);

@@ -135,10 +135,13 @@ describe('a headless member', () => {
 
   it('continues nightly backups after the backup file was truncated or restored, and preserves that file', async () => {
     const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
-    const [shell, disk] = [Shell.of(shelf), await laptops.folder()];
-    const [file, later] = [path.join(disk, 'nightly.raftpad'), path.join(disk, 'later.raftpad')];
+    const shell = Shell.of(shelf);
+    const disk = await laptops.folder();
+    const file = path.join(disk, 'nightly.raftpad');
+    const later = path.join(disk, 'later.raftpad');
     async function expectKeptAs(name: string): Promise<void> {
-      const [before, keptAs] = [await readFile(file), path.join(disk, name)];
+      const before = await readFile(file);
+      const keptAs = path.join(disk, name);
       expect(await shell.run('backup', file)).toMatchObject(failure(77, '--yes'));
       expect(JSON.parse(await shell.output('backup', file, '--yes', '--json'))).toMatchObject({ path: file, keptAs });
       expect(await readFile(keptAs)).toEqual(before);
@@ -179,8 +182,10 @@ describe('a headless member', () => {
   });
 
   it('restores an encrypted folder only with its key, and names the attachments that the folder lacks', async () => {
-    const [backupFolder, desk] = [await laptops.folder(), await laptops.folder()];
-    const [backupKeyFile, otherKeyFile] = [path.join(desk, 'key.txt'), path.join(desk, 'other.txt')];
+    const backupFolder = await laptops.folder();
+    const desk = await laptops.folder();
+    const backupKeyFile = path.join(desk, 'key.txt');
+    const otherKeyFile = path.join(desk, 'other.txt');
     await writeFile(backupKeyFile, `# from age-keygen\n${backupKey}\n`);
     await writeFile(otherKeyFile, otherBackupKey);
     const [plain] = (await laptops.clusterOf([{ name: 'Ana', backupFolder }])) as [MemberProcess];
@@ -203,7 +208,8 @@ describe('a headless member', () => {
   });
 
   it('without its key does not take a colleague’s readable backup for its own', async () => {
-    const [backupFolder, desk] = [await laptops.folder(), await laptops.folder()];
+    const backupFolder = await laptops.folder();
+    const desk = await laptops.folder();
     const backupKeyFile = path.join(desk, 'key.txt');
     await writeFile(backupKeyFile, backupKey);
     for (const options of [{ name: 'Ana', backupKeyFile }, { name: 'Bo' }]) {

@@ -28,9 +28,11 @@ afterAll(() => laptops.close());
 function scan(output: string): string | undefined {
   const scale = 4;
   const lines = output.split('\n').filter((line) => line.startsWith('█') || line.startsWith('▀'));
-  const [width, height] = [lines[0]!.length * scale, 2 * lines.length * scale];
+  const width = lines[0]!.length * scale;
+  const height = 2 * lines.length * scale;
   const pixels = new Uint8ClampedArray(4 * width * height).map((_, at) => {
-    const [x, y] = [Math.floor(((at >> 2) % width) / scale), Math.floor((at >> 2) / width / scale)];
+    const x = Math.floor(((at >> 2) % width) / scale);
+    const y = Math.floor((at >> 2) / width / scale);
     return (y % 2 === 0 ? '█▀' : '█▄').includes(lines[y >> 1]![x]!) || at % 4 === 3 ? 255 : 0;
   });
   return jsQR(pixels, width, height, { inversionAttempts: 'dontInvert' })?.data;

@@ -36,7 +36,8 @@ it('backups are offered only while notes have no other copy, and never again aft
 });
 
 it('the chosen folder is remembered, unless it would be lost with the profile', async () => {
-  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  const profile = temporaryFolder();
+  const folder = temporaryFolder();
   mkdirSync(path.join(profile, 'backups'));
   await choose(open(profile), folder);
   expect(await open(profile).propose(path.join(profile, 'backups'))).toBe('in-data-folder');
@@ -44,13 +45,15 @@ it('the chosen folder is remembered, unless it would be lost with the profile', 
 });
 
 it('a chosen folder gets the marker that the members look for, which is the same after a restart', async () => {
-  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  const profile = temporaryFolder();
+  const folder = temporaryFolder();
   await choose(open(profile), folder);
   expect(readdirSync(folder)).toEqual([`.raftpad-backups-${open(profile).forMembers!.marker}`]);
 });
 
 it('a folder from release 0.9 gets no marker from the app, because another drive may have its path now', () => {
-  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  const profile = temporaryFolder();
+  const folder = temporaryFolder();
   writeFileSync(path.join(profile, 'backups.json'), JSON.stringify({ folder }));
   expect(open(profile).forMembers).toEqual({ ...open(profile).forMembers, folder });
   expect(readdirSync(folder)).toEqual([]);
@@ -68,7 +71,8 @@ it('a damaged file does not stop the backups, because the members remember their
 });
 
 it('no member hears of a folder before its key is confirmed, or readable backups are chosen', async () => {
-  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  const profile = temporaryFolder();
+  const folder = temporaryFolder();
   const settings = open(profile);
   expect(settings.confirm(null)).toBe(false);
   const { key } = (await settings.propose(folder)) as BackupProposal;
@@ -96,14 +100,16 @@ it('the key outlasts a pause and a change of folder, and the members hear of a n
 });
 
 it('a restore offers a new key, because a copied profile has the lost laptop’s', async () => {
-  const [settings, folder] = [open(temporaryFolder()), temporaryFolder()];
+  const settings = open(temporaryFolder());
+  const folder = temporaryFolder();
   const key = await choose(settings, folder);
   const offered = (await settings.propose(folder, { isAfterRestore: true })) as BackupProposal;
   expect([offered.key === key, settings.key]).toEqual([false, key]);
 });
 
 it('the owner of a readable folder from release 0.10 is asked once, and it keeps getting backups', async () => {
-  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  const profile = temporaryFolder();
+  const folder = temporaryFolder();
   writeFileSync(path.join(profile, 'backups.json'), JSON.stringify({ folder, marker: 'abc' }));
   const settings = open(profile);
   expect([settings.overview.encryption, settings.forMembers]).toEqual(['undecided', { folder, marker: 'abc' }]);
@@ -120,7 +126,8 @@ it('other accounts cannot read the key', { tags: 'posix' }, async () => {
 it.each([true, false])(
   'a copied profile makes no backups until it has a new key (encrypted: %s)',
   async (isEncrypted) => {
-    const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+    const profile = temporaryFolder();
+    const folder = temporaryFolder();
     const oldKey = await choose(open(profile), folder, isEncrypted);
     open(profile).summaryChanged('member', { copiedAs: 'new' });
     const settings = open(profile);

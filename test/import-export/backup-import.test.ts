@@ -63,7 +63,8 @@ describe('An import from a backup', () => {
     const old = join(await laptops.folder(), 'Old.md');
     await writeFile(old, '---\nupdated: 2019-05-01\n---\nLong ago');
     await ana.call('notes.import', { path: old });
-    const [path, expected] = [await saveBackup(ana), await wholeNotes(ana)];
+    const path = await saveBackup(ana);
+    const expected = await wholeNotes(ana);
 
     expect(await bo.call('backup.import', { path, mark, history: true })).toEqual({ imported: 5, skipped: 0 });
     expect(await wholeNotes(bo)).toEqual(expected);
@@ -100,7 +101,8 @@ describe('An import from a backup', () => {
   it('lists what is missing or different, and adds only the chosen notes', async () => {
     const ana = await alone('Ana');
     await writeNote(ana, 'Same', 'alike');
-    const [edited, erased] = [await writeNote(ana, 'Edited', 'first'), await writeNote(ana, 'Erased', 'minutes')];
+    const edited = await writeNote(ana, 'Edited', 'first');
+    const erased = await writeNote(ana, 'Erased', 'minutes');
     const path = await saveBackup(ana);
     await replaceText(ana, edited, 'second');
     await ana.call('notes.delete', { note: erased });

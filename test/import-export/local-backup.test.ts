@@ -7,7 +7,9 @@ import { asLogIndex, asMemberId } from '../../src/raft/types.ts';
 import { testDocuments } from '../support/members/documents.ts';
 
 it('at feature level 1, a local backup includes pending edits and new notes, without modifying the notes', async () => {
-  const [self, plan, book] = [asMemberId('Ana'), 'a'.repeat(32), 'b'.repeat(32)];
+  const self = asMemberId('Ana');
+  const plan = 'a'.repeat(32);
+  const book = 'b'.repeat(32);
   const notes = new NotesState();
   notes.apply({ type: 'create-note', note: plan, title: 'Plan' }, { index: 1, member: self });
   const ignore = (): void => undefined;

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { replaceUuid } from '../../build/installers/mach-o.ts';
 
-const [arm64, x64] = [0x0100000c, 0x01000007];
+const arm64 = 0x0100000c;
+const x64 = 0x01000007;
 const uuidAt = 56;
 
 /** Builds a minimal Mach-O file: a header, a 16-byte load command, the UUID command and some code. */

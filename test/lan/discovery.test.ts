@@ -21,7 +21,8 @@ test('five members find each other within 3 s of starting', async () => {
 
 test('a laptop with many addresses announces 16 in one packet, lists itself as a known answer in each query, and says goodbye', async () => {
   lan = await Lan.open();
-  const [machine, observer] = [await lan.network.addMachine(), await lan.network.addMachine()];
+  const machine = await lan.network.addMachine();
+  const observer = await lan.network.addMachine();
   for (let count = 1; count <= 20; count += 1) {
     await machine.run(
       'ip',

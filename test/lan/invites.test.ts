@@ -21,7 +21,9 @@ test('an invite admits one laptop even without multicast, and none once it is us
   const [ana, bo] = (await lan.cluster('Ana', 'Bo')) as [Laptop, Laptop];
   const [chen, dana] = (await lan.addAll('Chen', 'Dana')) as [Laptop, Laptop];
   for (const { machine } of [chen, dana]) await machine.dropMulticast();
-  const [used, revoked, expired] = [await invite(ana), await invite(ana), await invite(ana, 1_000)];
+  const used = await invite(ana);
+  const revoked = await invite(ana);
+  const expired = await invite(ana, 1_000);
   expect(await joinWith(used.link, chen)).toBe('joined');
   expect(await joinWith(used.link, dana)).toBe('invite-used');
   await bo.member.call('revokeInvite', { invite: revoked.invite });

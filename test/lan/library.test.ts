@@ -72,11 +72,9 @@ class RegisterClients {
       await delay(random.below(10));
       const server = servers.running[at]!;
       if (!server.watch.isRunning) continue;
-      const [kind, value, expected] = [
-        random.pick(['get', 'set', 'swap'] as const),
-        `v${(this.#lastValue += 1)}`,
-        seen,
-      ];
+      const kind = random.pick(['get', 'set', 'swap'] as const);
+      const value = `v${(this.#lastValue += 1)}`;
+      const expected = seen;
       const invokedAt = performance.now();
       const answer = await server.type(
         { get: 'get x', set: `set x ${value}`, swap: `swap x ${expected} ${value}` }[kind],

@@ -128,12 +128,10 @@ test('a group works through a forwarded port that its always-on member announces
   await officeRouter.run('nft', 'add rule ip nat in iifname eth1 tcp dport 4000 dnat to 10.1.0.10:47101');
   await translateAddresses(await addRouter({ home: '192.168.1.1', internet: '198.51.100.20' }));
   const announce = '198.51.100.10:4000';
-  const [shelf, ana, bo, chen] = [
-    await lan.add('Shelf', await machineAt('office', '10.1.0.10'), { ...shortLog, announce }),
-    await lan.add('Ana', await machineAt('office', '10.1.0.11'), shortLog),
-    await lan.add('Bo', await machineAt('home', '192.168.1.20'), shortLog),
-    await lan.add('Chen', await machineAt('internet', '198.51.100.30'), shortLog),
-  ];
+  const shelf = await lan.add('Shelf', await machineAt('office', '10.1.0.10'), { ...shortLog, announce });
+  const ana = await lan.add('Ana', await machineAt('office', '10.1.0.11'), shortLog);
+  const bo = await lan.add('Bo', await machineAt('home', '192.168.1.20'), shortLog);
+  const chen = await lan.add('Chen', await machineAt('internet', '198.51.100.30'), shortLog);
   await formGroup(shelf, ana, bo);
   await bo.restart();
 

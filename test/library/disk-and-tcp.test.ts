@@ -135,7 +135,8 @@ describe('Over TCP', () => {
   it('nodes of different versions do not connect, and say so', async () => {
     const a = await start('a', { create: true });
     const invite = await a.invite();
-    const [b, c] = [await start('b', { join: invite }), await start('c', { join: invite })];
+    const b = await start('b', { join: invite });
+    const c = await start('c', { join: invite });
     await Promise.all([b.close(), c.close()]);
 
     const warn = vi.fn();

@@ -6,7 +6,8 @@ import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf } from '../../src/markdown/places.ts';
 
 function depthOf(text: string): number {
-  let [depth, deepest] = [0, 0];
+  let depth = 0;
+  let deepest = 0;
   ParsedNote.of(text).tree.iterate({
     enter: () => void (deepest = Math.max(deepest, (depth += 1))),
     leave: () => void (depth -= 1),

@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { noteParser } from '../../src/markdown/grammar/note-parser.ts';
 
 it('reparsing terminates after two insertions into one paragraph', () => {
-  const [before, after] = ['one two three\n\nEnd', 'one and two and a half three\n\nEnd'];
+  const before = 'one two three\n\nEnd';
+  const after = 'one and two and a half three\n\nEnd';
   const insertions = [
     { fromA: 4, toA: 4, fromB: 4, toB: 8 },
     { fromA: 8, toA: 8, fromB: 12, toB: 23 },

@@ -128,11 +128,9 @@ it.each([
   expect(ChangeSet.of(splices, present.length).apply(textOf(present)).toString()).toBe(after);
 });
 
-const [add, move, remove] = [
-  { type: 'add', tag: 'trip' },
-  { type: 'move', tag: 'food', to: 'trip' },
-  { type: 'remove', tag: 'trip' },
-] as const;
+const add = { type: 'add', tag: 'trip' } as const;
+const move = { type: 'move', tag: 'food', to: 'trip' } as const;
+const remove = { type: 'remove', tag: 'trip' } as const;
 
 it.each([
   ['Hello', add, 'Hello\n\n#trip\nMore', 'Hello\n\nMore'],

@@ -25,7 +25,9 @@ it.each([
 
   let draft = committed('List');
   for (const line of inDraft) {
-    const [changes, stamp, sent] = [adding(line, draft), nextStamp(draft.vector, 'Ana'), unanswered.get(line)];
+    const changes = adding(line, draft);
+    const stamp = nextStamp(draft.vector, 'Ana');
+    const sent = unanswered.get(line);
     draft =
       sent === undefined
         ? applyStep(draft, changes, stamp, editBy(line.split(' ')[0]!))

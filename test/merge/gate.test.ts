@@ -41,7 +41,8 @@ describe('stamps', () => {
     const start = byEva('- tents\n- maps\n- stove');
     const maps = { ...stampedLinesOf(start)[1]!, isChosen: false };
     const merger = brokenMerger((lines) => [...writes('- tents', '* tents')(lines), maps]);
-    const [ana, bo] = [edited(start, 'Ana', ['{stove>gas}'], log), edited(start, 'Bo', ['{- maps\n>}'])];
+    const ana = edited(start, 'Ana', ['{stove>gas}'], log);
+    const bo = edited(start, 'Bo', ['{- maps\n>}']);
     const lines = stampedLinesOf(mergeChecked(ana, bo, () => stamp, sign, merger).note);
     expect(lines.map((line) => `${line.text} ${line.stamp.writer}`)).toEqual([
       '* tents merger',
@@ -180,7 +181,8 @@ describe('line order', () => {
     ['IDs', (lines) => swapped(lines).map(({ id }, i) => ({ ...lines[i]!, id }))],
   ])('is restored, for both text and IDs, if a rule swaps two %s', (_name, damage) => {
     const start = byEva('- unplug\n- open\n- fuse\n- close');
-    const [ana, bo] = [edited(start, 'Ana', ['{fuse>bulb}'], log), edited(start, 'Bo', ['{close>shut}'])];
+    const ana = edited(start, 'Ana', ['{fuse>bulb}'], log);
+    const bo = edited(start, 'Bo', ['{close>shut}']);
     const { note } = mergeChecked(ana, bo, () => stamp, sign, brokenMerger(damage));
     expect(note.text.toString()).toBe('- unplug\n- open\n- bulb\n- shut');
     const oldIds = stampedLinesOf(note)

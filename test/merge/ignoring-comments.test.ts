@@ -83,7 +83,8 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     ['|« »| Tea | 5 |', 'Tea', 'Oil'],
   ])('stays in the empty cell of %j when %j becomes %j', (row, old, insert) => {
     const marked = `| a | b | c |\n| - | - | - |\n${row}`;
-    const [base, from] = [committed(marked.replace(/[«»]/g, '')), marked.indexOf('«')];
+    const base = committed(marked.replace(/[«»]/g, ''));
+    const from = marked.indexOf('«');
     const { note } = merge(commented(base, from, from + 1, writer), edited(base, 'Bo', [`{${old}>${insert}}`]));
     expect(note.text.toString()).toBe(withThreads(marked.replace(old, insert)));
   });
@@ -154,7 +155,8 @@ it('a thread appears once in each version of a conflict, even if the comment cha
 
 it('a thread is not duplicated when the texts conflict with their comments but not without them', () => {
   const base = committed(withThreads('Bring «rope» on Friday'));
-  const [ana, bo] = [edited(base, 'Ana', ['{Friday>Monday}']), edited(base, 'Bo', ['{Friday>Sunday}'])];
+  const ana = edited(base, 'Ana', ['{Friday>Monday}']);
+  const bo = edited(base, 'Bo', ['{Friday>Sunday}']);
   const stamp = nextStamp(ana.vector, 'merger');
   const context = { nextStamp: () => stamp, sign, wasDeleted: () => false, arrived: [] };
   const { note } = mergeIgnoringComments(ana, bo, context.nextStamp, (a, b) =>
@@ -196,7 +198,8 @@ function afterRandomWork(random: Random, twins: Twins, editor: string, writer: s
     const { plain, reviewed } = twins;
     const text = plain.text.toString();
     const splices = randomEdit(random, text);
-    const [stamp, name] = [nextStamp(reviewed.vector, writer), editBy(editor)];
+    const stamp = nextStamp(reviewed.vector, writer);
+    const name = editBy(editor);
     twins = {
       plain: applyStep(plain, ChangeSet.of(splices, text.length), stamp, name),
       reviewed: applyStep(
@@ -239,11 +242,13 @@ it.each(seeds(100))('comments and suggestions never affect the merged text, and 
   let all = afterRandomWork(random, base, 'Ana', random.pick([log, 'Ana']));
   for (const name of ['Bo', 'Dee']) {
     const returning = afterRandomWork(random, base, name, name);
-    const [old, sides] = [commentsIn(base.reviewed), [all.reviewed, returning.reviewed].map(commentsIn)];
+    const old = commentsIn(base.reviewed);
+    const sides = [all.reviewed, returning.reviewed].map(commentsIn);
     const comments = sides.flat().filter((each) => !old.includes(each) || sides.every((side) => side.includes(each)));
     all = merged(all, returning);
     expect(commentsIn(all.reviewed)).toEqual(expect.arrayContaining(comments));
-    const [text, plain] = [withoutCriticMarks(all.reviewed.text.toString()), all.plain.text.toString()];
+    const text = withoutCriticMarks(all.reviewed.text.toString());
+    const plain = all.plain.text.toString();
     // A comment can decide which version of a conflict comes first.
     if (text !== plain && plain.includes('\n> ')) return expect(versionsIn(text)).toEqual(versionsIn(plain));
     expect(text).toBe(plain);
@@ -297,8 +302,10 @@ describe.each([log, 'Ana'])('a thread that %s has resolved', (writer) => {
   });
 
   describe('across several lines', () => {
-    const [opening, closing] = ['{>>#00000c<<}{==', `==}${comment('c', 'Why?')}`];
-    const [first, last] = [`\n- long ${opening}rope`, `\n- steel pegs${closing} too`];
+    const opening = '{>>#00000c<<}{==';
+    const closing = `==}${comment('c', 'Why?')}`;
+    const first = `\n- long ${opening}rope`;
+    const last = `\n- steel pegs${closing} too`;
     const start = committed(`- tents\n- maps\n- soup${first}${last}\n- oil`);
     const closed = replaced(start, writer, ['long', 'short'], ['too', 'as well'], [opening, ''], [closing, '']);
 

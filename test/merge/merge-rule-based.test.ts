@@ -25,7 +25,8 @@ it('a replace-all merges with an edit to one item', () => {
 
 it('the merge base is the newest text that both sides have seen', () => {
   const shared = edited(committed('We meet at nine. Bo cooks.'), 'Ana', ['{nine>ten}']);
-  const [ana, bo] = [edited(shared, 'Ana', ['{ten>nine}']), edited(shared, 'Bo', ['{cooks>drives}'], log)];
+  const ana = edited(shared, 'Ana', ['{ten>nine}']);
+  const bo = edited(shared, 'Bo', ['{cooks>drives}'], log);
   expect(mergedText(ana, bo)).toBe('We meet at nine. Bo drives.');
 });
 
@@ -45,17 +46,17 @@ it('a partition between two keystrokes does not duplicate words in the line', ()
   const type = (note: StampedNote, change: string, atMs: number): StampedNote =>
     applyStep(note, changesOf(note, change), nextStamp(note.vector, 'Bo'), { editor: 'Bo', sequence: atMs, atMs });
   const shared = type(committed('Then we'), 'we{> take th}', 1);
-  const [ana, bo] = [edited(shared, 'Ana', ['we{> all}'], log), type(shared, ' th{>e bus}', 2)];
+  const ana = edited(shared, 'Ana', ['we{> all}'], log);
+  const bo = type(shared, ' th{>e bus}', 2);
   expect(mergedText(ana, bo)).toBe(`Then we all take th\n${boHeading}\n> Then we take the bus\n`);
 });
 
 it('two laptops that perform the same merge agree, even if one of them keeps typing', () => {
   const base = committed('We meet at nine. Bo cooks.\nDrop it now');
-  const [ana, bo] = [
-    edited(base, 'Ana', ['{nine>ten}', '{Drop>Fix}']),
-    edited(base, 'Bo', ['{cooks>drives}', '{Drop>Keep}']),
-  ];
-  const [first, second] = [merge(ana, bo, 'Chen').note, merge(ana, bo, 'Dee').note];
+  const ana = edited(base, 'Ana', ['{nine>ten}', '{Drop>Fix}']);
+  const bo = edited(base, 'Bo', ['{cooks>drives}', '{Drop>Keep}']);
+  const first = merge(ana, bo, 'Chen').note;
+  const second = merge(ana, bo, 'Dee').note;
   const inLog = mergeVersions(first, second, () => nextStamp(base.vector, log));
   expect(inLog.text.toString()).toBe(first.text.toString());
   const later = edited(first, 'Chen', ['{ten>two}', '{drives>walks}']);
@@ -64,7 +65,8 @@ it('two laptops that perform the same merge agree, even if one of them keeps typ
 
 it('two laptops that performed the same merge and kept typing get both changes', () => {
   const base = committed('Meet at nine. Bo cooks. Back on Sunday. Bring tea.');
-  const [ana, bo] = [edited(base, 'Ana', ['{nine>ten}']), edited(base, 'Bo', ['{cooks>drives}'])];
+  const ana = edited(base, 'Ana', ['{nine>ten}']);
+  const bo = edited(base, 'Bo', ['{cooks>drives}']);
   const chen = edited(merge(ana, bo, 'Chen').note, 'Chen', ['{Sunday>Monday}']);
   const dee = edited(merge(ana, bo, 'Dee').note, 'Dee', ['{tea>milk}']);
   expect(mergedText(chen, dee)).toBe('Meet at ten. Bo drives. Back on Monday. Bring milk.');
@@ -81,7 +83,8 @@ it.each([
 
 it('a line that is retyped after being deleted is kept', () => {
   const deleted = edited(committed('- milk\n- tea'), 'Bo', ['{- milk\n>}']);
-  const [ana, bo] = [edited(deleted, 'Ana', ['tea{>\n- milk}'], log), edited(deleted, 'Bo', ['{tea>coffee}'])];
+  const ana = edited(deleted, 'Ana', ['tea{>\n- milk}'], log);
+  const bo = edited(deleted, 'Bo', ['{tea>coffee}']);
   expect(mergedText(ana, bo)).toBe('- coffee\n- milk');
 });
 
@@ -89,7 +92,8 @@ it.each([log, 'Chen'])(
   'a cut-and-pasted line survives if the cut had already reached %s and is replayed in a draft',
   (writer) => {
     const base = committed('- milk\n- tea');
-    const [cut, edit] = [changesOf(base, '{- milk\n>}'), editBy('Bo')];
+    const cut = changesOf(base, '{- milk\n>}');
+    const edit = editBy('Bo');
     const arrived = applyStep(base, cut, nextStamp(base.vector, writer), edit);
     const bo = edited(repeatEdit(base, cut, nextStamp(base.vector, 'Bo'), edit, true), 'Bo', ['tea{>\n- milk}']);
     expect(mergedText(arrived, bo)).toBe('- tea\n- milk');
@@ -97,7 +101,8 @@ it.each([log, 'Chen'])(
 );
 
 it('a line split that is both committed and replayed loses no words, even if each copy keeps the line ID on a different half', () => {
-  const [base, edit] = [committed('Tent Rope'), editBy('Bo')];
+  const base = committed('Tent Rope');
+  const edit = editBy('Bo');
   const longer = edited(base, 'Ana', ['Rope{>s}'], log);
   const arrived = applyStep(longer, changesOf(longer, 'Tent{ >\n}'), nextStamp(longer.vector, log), edit);
   const ana = edited(arrived, 'Ana', ['Ropes{> and gas}'], log);

@@ -87,7 +87,8 @@ function cardsOf(example: Example): (string | null)[][] {
 
 describe('near-duplicate text', () => {
   const bothAdd = (ana: string, bo: string): Example => ['Plan\n', [`Plan\n{>\n${ana}\n}`], [`Plan\n{>\n${bo}\n}`]];
-  const [bus, sameBus] = ['The bus leaves at nine from the north gate.', 'The bus leaves from the north gate at ten.'];
+  const bus = 'The bus leaves at nine from the north gate.';
+  const sameBus = 'The bus leaves from the north gate at ten.';
 
   // prettier-ignore
   it.each([
@@ -134,7 +135,8 @@ describe('near-duplicate text', () => {
 
   it('within one paragraph is not merged by position, and choosing either copy keeps the words between them', () => {
     const base = 'We go. It is far. Bring tea.';
-    const [ana, bo] = [[`go. {>${bus} }`], [`tea.{> ${sameBus}}`]];
+    const ana = [`go. {>${bus} }`];
+    const bo = [`tea.{> ${sameBus}}`];
     const byPosition = (changes: Change[]): unknown =>
       positionMerger(edited(committed(base), 'Ana', ana, log), edited(committed(base), 'Bo', changes), []);
     expect(byPosition(['tea.{> Ines drives.}'])).not.toBeNull();

@@ -47,7 +47,8 @@ stories('punctuation that both sides add at the same position', [
 const meier = '- Send the invoice to Meier';
 const okafor = '- Send the invoice to Okafor';
 const invoices = `${meier}\n- Order paper`;
-const [dropMeier, discount] = [`{${meier}\n>}`, 'Meier{> with 20 % off}'];
+const dropMeier = `{${meier}\n>}`;
+const discount = 'Meier{> with 20 % off}';
 const withDiscount = `${meier} with 20 % off`;
 const section = (name: string): string => `## ${name}\n- Send the invoice`;
 
@@ -103,12 +104,10 @@ stories('a merge never says something that nobody wrote', [
   ['but a Chinese time and place merge', '我们九点在门口集合', ['{九>十}'], ['{门口>车站}'], '我们十点在车站集合', 'warning'],
 ]);
 
-const [leave, bus, lunch, pay] = [
-  'We leave on Friday at nine.',
-  'The bus waits at the gate.',
-  'Lunch is soup and bread.',
-  'Everyone pays twelve euros.',
-];
+const leave = 'We leave on Friday at nine.';
+const bus = 'The bus waits at the gate.';
+const lunch = 'Lunch is soup and bread.';
+const pay = 'Everyone pays twelve euros.';
 const rice = lunch.replace('soup', 'rice');
 const whole = `${leave} ${bus} ${lunch} ${pay}`;
 const halves = `${leave} ${bus}\n\n${lunch} ${pay}`;

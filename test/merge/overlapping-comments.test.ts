@@ -15,7 +15,8 @@ const pairs = passages.flatMap((first) => passages.map((second) => [first, secon
 function commented(note: StampedNote, writer: string, id: string, passage: string): StampedNote {
   const bare = new CommentFreeText(note.text.toString());
   const at = bare.text.indexOf(passage);
-  const [from, to] = [bare.sourceOf(at), bare.sourceOf(at + passage.length - 1) + 1];
+  const from = bare.sourceOf(at);
+  const to = bare.sourceOf(at + passage.length - 1) + 1;
   const marks = threadSplices(from, note.text.sliceString(from, to), id.padStart(6, '0'), comment(id, 'Why?'));
   return applyStep(note, ChangeSet.of(marks, note.text.length), nextStamp(note.vector, writer), editBy(writer));
 }

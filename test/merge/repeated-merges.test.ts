@@ -35,7 +35,8 @@ describe('merging while words are half-typed gives the same result as merging on
     ] as const)
       for (const writer of writers) {
         const states = keystrokes(committed(base), 'Ana', first, writer);
-        const [last, bo] = [states.at(-1)!, typed(committed(base), 'Bo', second)];
+        const last = states.at(-1)!;
+        const bo = typed(committed(base), 'Bo', second);
         const calm = sortedLines(merged(last, bo));
         for (const half of states)
           expect(sortedLines(merged(last, merged(half, bo))), formatConflicts(half)).toEqual(calm);
@@ -77,7 +78,8 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
   ])('%s', (_name, text, sent, rest, ofAna, result) => {
     for (const writer of writers) {
       const base = committed(text);
-      const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
+      const changes = changesOf(base, sent);
+      const edit = editBy('Bo');
       const arrived = applyStep(base, changes, nextStamp(base.vector, writer), edit);
       const again = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
       const bo = applyStep(again, changesOf(again, rest), nextStamp(again.vector, 'Bo'), {
@@ -98,7 +100,8 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
 
   it('but a separately typed word by the same author is not mistaken for a half-typed one', () => {
     const base = committed('- ');
-    const [short, long] = [typed(base, 'Bo', ['- {>egg}'], log), typed(base, 'Bo', ['- {>eggplant}'])];
+    const short = typed(base, 'Bo', ['- {>egg}'], log);
+    const long = typed(base, 'Bo', ['- {>eggplant}']);
     expect(formatConflicts(merged(short, long))).toBe('- egg\n- eggplant');
   });
 });
@@ -172,8 +175,10 @@ describe('a merge that another partition also performed is not a new change', ()
     ['rewritten', (note) => replaceAll(note, 'We meet at noon.')],
   ];
   it.each(changes)('%s', (_name, a, b) => {
-    const [ana, bo] = [typed(base, 'Ana', a), typed(base, 'Bo', b)];
-    const [first, second] = [merge(ana, bo, 'Room1').note, merge(ana, bo, 'Room2').note];
+    const ana = typed(base, 'Ana', a);
+    const bo = typed(base, 'Bo', b);
+    const first = merge(ana, bo, 'Room1').note;
+    const second = merge(ana, bo, 'Room2').note;
     const withOtherChange = typed(second, 'Dee', ['{Top>Plan}']);
     for (const [name, settle] of settlements) {
       const settled = settle(first);
@@ -202,14 +207,16 @@ describe('a merge that another partition also performed is not a new change', ()
   );
 
   it('even if the other partition merged a new edit on the next line, and deleted a line', () => {
-    const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}', '[{ >x}]']), typed(base, 'Bo', ['{nine>eight}'])];
+    const ana = typed(base, 'Ana', ['{nine>ten}', '[{ >x}]']);
+    const bo = typed(base, 'Bo', ['{nine>eight}']);
     const settled = inLog(choose(merge(ana, bo, 'Room1').note, 3, 'first'));
     const second = merge(ana, typed(bo, 'Dee', ['Pay{> now}', '{- tea\n>}']), 'Room2').note;
     expect(formatConflicts(merged(settled, second))).toBe('Top\nWe meet at ten. The tent is red.\n- [x] Pay now\nEnd');
   });
 
   it('but a later edit to the merged text is a new change', () => {
-    const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}']), typed(base, 'Bo', ['{red>blue}'])];
+    const ana = typed(base, 'Ana', ['{nine>ten}']);
+    const bo = typed(base, 'Bo', ['{red>blue}']);
     const deleted = inLog(replaceAll(merge(ana, bo, 'Room1').note, ''));
     const changed = typed(merge(ana, bo, 'Room2').note, 'Dee', ['{tent>boat}']);
     expect(formatConflicts(merged(deleted, changed))).toContain('We meet at ten. The boat is blue.');
@@ -278,7 +285,9 @@ function choose(note: StampedNote, headingLine: number, choice: 'first' | 'secon
 it('criss-cross merges of a list of names do not conflict if the log gets the shorter list first', () => {
   const start = committed('Coming: Eva');
   const withName = (name: string): StampedNote => edited(start, name, [`Eva{>, ${name}}`]);
-  const [ana, bo, chen] = [withName('Ana'), withName('Bo'), withName('Chen')];
+  const ana = withName('Ana');
+  const bo = withName('Bo');
+  const chen = withName('Chen');
   const all = merge(merge(ana, bo, 'first').note, chen, 'second').note;
   const two = merge(ana, chen, 'third').note;
   const logged = { ...two, earlier: [], vector: vectorAfter(two.vector, nextStamp(two.vector, log)) };
@@ -292,7 +301,8 @@ it.each([
   'the text before an unacknowledged edit is not the base if both sides have that edit: %s',
   (_name, sent, next, isKnown) => {
     const start = committed('- tent\n- map');
-    const [changes, name] = [changesOf(start, sent), editBy('Bo')];
+    const changes = changesOf(start, sent);
+    const name = editBy('Bo');
     const logged = applyStep(start, changes, nextStamp(start.vector, log), name);
     const draft = edited(repeatEdit(start, changes, nextStamp(start.vector, 'Bo'), name, true), 'Bo', [next]);
     expect(commonText(logged, draft, isKnown ? [name] : [])).toBeNull();

@@ -120,7 +120,8 @@ describe.each([
   ['tags with the same children', '#a/x #b/x #c/x #old'],
   ['tags with different children', '#a #a/x #b #b/y #c #old'],
 ])('opposing tag changes in %s', (_where, base) => {
-  const [aToB, bToA] = [rename('a', 'b'), rename('b', 'a')];
+  const aToB = rename('a', 'b');
+  const bToA = rename('b', 'a');
   const tagsOf = ({ text }: StampedNote): string => {
     const roots = taggedLines(text.toJSON()).flatMap(({ tags }) => tags.map((tag) => tag.split('/')[0]));
     return ['a', 'b', 'c'].filter((tag) => roots.includes(tag)).join('');
@@ -136,7 +137,8 @@ describe.each([
     ['remove both tags if each side removes one', [remove('a')], [remove('b')], /^c$/],
   ])('%s', (_name, ana, bo, tags) => {
     for (const [anasWriter, bosWriter] of writers) {
-      const [first, second] = [after(base, 'Ana', ana, anasWriter), after(base, 'Bo', bo, bosWriter)];
+      const first = after(base, 'Ana', ana, anasWriter);
+      const second = after(base, 'Bo', bo, bosWriter);
       const { note } = merge(first, second);
       expect(tagsOf(note), [anasWriter, bosWriter, formatConflicts(note)].join('\n')).toMatch(tags);
     }

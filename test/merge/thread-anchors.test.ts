@@ -54,8 +54,10 @@ const rangesOf = (pattern: RegExp, text: string) =>
 
 /** Adds, replaces, deletes or moves a word, or adds, deletes, moves, splits, joins or ticks a list item. */
 function randomEdit(random: Random, text: string, newWord: () => string): Splice[] {
-  const [words, items] = [rangesOf(/ \w+z/g, text), rangesOf(/\n.*/g, text)];
-  const [word, item] = [random.pick(words), random.pick(items)];
+  const words = rangesOf(/ \w+z/g, text);
+  const items = rangesOf(/\n.*/g, text);
+  const word = random.pick(words);
+  const item = random.pick(items);
   const insertion = (at: number, insert: string): Splice => ({ from: at, to: at, insert });
   const edits = [
     [insertion(word.to, ` ${newWord()}`)],

@@ -97,7 +97,8 @@ export function stories(topic: string, list: readonly Story[], lost = ''): void 
           [b, a],
         ] as const)
           for (const writer of [log, 'Ana', 'Zoe']) {
-            const [ana, bo] = [typed(committed(base), 'Ana', first, writer), typed(committed(base), 'Bo', second)];
+            const ana = typed(committed(base), 'Ana', first, writer);
+            const bo = typed(committed(base), 'Bo', second);
             const merged = merge(ana, bo, 'merger', lost);
             const text = formatConflicts(merged.note);
             const expected = [results].flat();

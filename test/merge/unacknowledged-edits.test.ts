@@ -20,7 +20,8 @@ describe.each([
     ['is moved', 'car{>\n- ship}', ['car{\n- ship>}', 'End{>\n- ship}']],
   ])('%s', (_story, sent, rest) => {
     const base = committed('Plan the trip\n\nbus car\nEnd');
-    const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
+    const changes = changesOf(base, sent);
+    const edit = editBy('Bo');
     const theirs = edited(applyStep(base, changes, nextStamp(base.vector, log), edit), 'Ana', ofAna, log);
     const own = edited(repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true), 'Bo', rest);
 

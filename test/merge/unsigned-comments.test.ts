@@ -45,10 +45,8 @@ describe.each([
 
 it('identical replies to different threads are both kept', () => {
   const base = committed('Bring {==tea==}{>>Green?<<} and {==milk==}{>>Oat?<<}.');
-  const [ana, bo] = [
-    replaced(base, 'Ana', ['Green?<<}', 'Green?<<}{>>Yes<<}']),
-    replaced(base, 'Bo', ['Oat?<<}', 'Oat?<<}{>>Yes<<}']),
-  ];
+  const ana = replaced(base, 'Ana', ['Green?<<}', 'Green?<<}{>>Yes<<}']);
+  const bo = replaced(base, 'Bo', ['Oat?<<}', 'Oat?<<}{>>Yes<<}']);
   expect(merged(ana, bo)).toBe('Bring {==tea==}{>>Green?<<}{>>Yes<<} and {==milk==}{>>Oat?<<}{>>Yes<<}.');
 });
 

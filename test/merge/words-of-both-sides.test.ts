@@ -27,7 +27,8 @@ function rewritten(note: StampedNote, editor: string, text: string, writer = edi
 describe('an unacknowledged edit by Bo', () => {
   function returnOfBo(text: string, sent: Change, ofAna: Change, hasArrived: boolean): string {
     const base = committed(text);
-    const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
+    const changes = changesOf(base, sent);
+    const edit = editBy('Bo');
     const inLog = hasArrived ? applyStep(base, changes, nextStamp(base.vector, log), edit) : base;
     const bo = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
     // `mergeNotes` would merge such short stories by position, without the rules.
@@ -50,7 +51,8 @@ describe('an unacknowledged edit by Bo', () => {
 
   it('causes no conflict if he and Ana each finish the same half-typed word on their own lines', () => {
     const base = committed('Ana: t\n\nBo: ');
-    const [changes, edit] = [changesOf(base, 'Bo: {>t}'), editBy('Bo')];
+    const changes = changesOf(base, 'Bo: {>t}');
+    const edit = editBy('Bo');
     const inLog = applyStep(base, changes, nextStamp(base.vector, log), edit);
     const bo = typed(repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true), 'Bo', ['Bo: t{>arp}']);
     const ana = typed(inLog, 'Ana', ['Ana: t{>ent}'], log);
@@ -67,7 +69,8 @@ describe('an unacknowledged edit by Bo', () => {
 
   it('is merged by position, without waiting for a typing pause, if it was committed and is his only edit', () => {
     const base = committed('Bring tea.');
-    const [changes, edit] = [changesOf(base, 'tea{> and milk}'), editBy('Bo')];
+    const changes = changesOf(base, 'tea{> and milk}');
+    const edit = editBy('Bo');
     const inLog = applyStep(base, changes, nextStamp(base.vector, log), edit);
     const bo = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
     const ana = typed(inLog, 'Ana', ['{Bring>Buy}'], log);
@@ -91,7 +94,8 @@ describe('a suggestion by Bo that reached the log without being acknowledged', (
   /** Both continue from the text with the suggestion: Ana in the log, and Bo in his draft. */
   function returnOfBo(ofAna: string, ofBo: string): string {
     const base = committed('We meet at nine in the hall.');
-    const [changes, edit] = [rewriting(base, suggested), editBy('Bo')];
+    const changes = rewriting(base, suggested);
+    const edit = editBy('Bo');
     const inLog = applyStep(base, changes, nextStamp(base.vector, log), edit);
     const draft = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
     return formatConflicts(merge(rewritten(inLog, 'Ana', ofAna, log), rewritten(draft, 'Bo', ofBo)).note);

@@ -18,7 +18,8 @@ it('composes and maps exactly as CodeMirror does', () => {
   for (const first of smallChanges(3))
     for (const second of smallChanges(first.newLength))
       for (const third of smallChanges(second.newLength)) {
-        const [composed, expected] = [new ComposedChanges(3), first.compose(second).compose(third)];
+        const composed = new ComposedChanges(3);
+        const expected = first.compose(second).compose(third);
         for (const each of [first, second, third]) composed.add(each);
         expect(resultOf(composed.toChangeSet(), composed)).toBe(resultOf(expected, expected));
       }

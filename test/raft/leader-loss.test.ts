@@ -152,7 +152,8 @@ describe('After the leader is lost', () => {
   });
 
   it('if two members ask each other for pre-votes, the one with the greater ID gives way, and soon retries', () => {
-    const [first, second] = [orphan(A), orphan(B)];
+    const first = orphan(A);
+    const second = orphan(B);
     for (const member of [first, second]) member.pass(30);
     first.receive(B, preVoteRequest(2, 1, 1));
     second.receive(A, preVoteRequest(2, 1, 1));

@@ -27,7 +27,8 @@ it('status updates are throttled until both of two long jobs have finished', () 
     }
     return reported.mock.calls.length;
   };
-  const [importing, renaming] = [{}, {}];
+  const importing = {};
+  const renaming = {};
   events.setBusy(importing, true);
   events.setBusy(renaming, true);
   events.setBusy(importing, false);

@@ -18,7 +18,8 @@ describe('The quorum intersection check', () => {
     const some = (): MemberId[] => first(6).filter(() => random.chance(0.7));
     const draw = (): Configuration => configuration(some(), random.chance(0.5) ? some() : []);
     for (let turn = 0; turn < 300; turn += 1) {
-      const [a, b] = [draw(), draw()];
+      const a = draw();
+      const b = draw();
       const separates = (subset: number): boolean => {
         const isIn = (id: MemberId): boolean => ((subset >>> memberNumber(id)) & 1) === 1;
         return isQuorum(a, isIn) && isQuorum(b, (id) => !isIn(id));

@@ -31,7 +31,8 @@ it('a large reordering does not conflict with edits to lines that stayed in plac
   const section = (name: string): string[] => Array.from({ length: 600 }, (_, i) => `${i} ${name} ${i}`);
   const note = (order: (lines: string[]) => string[]): string =>
     [order(section('first')), section('middle'), order(section('last'))].flat().join('|');
-  const [base, reordered] = [note((lines) => lines), note((lines) => lines.reverse())];
+  const base = note((lines) => lines);
+  const reordered = note((lines) => lines.reverse());
   const edit = (lines: string): string => lines.replace('middle 300', 'middle 300!');
   expect(merged(base, edit(base), reordered)).toBe(edit(reordered));
 });

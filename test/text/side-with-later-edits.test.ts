@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { sideWithLaterEdits } from '../../src/text/side-with-later-edits.ts';
 
-const [own, theirs] = ['Start on Monday at 06:30 sharp, so bring a flas', 'Start on Tuesday at 07:00'];
+const own = 'Start on Monday at 06:30 sharp, so bring a flas';
+const theirs = 'Start on Tuesday at 07:00';
 const merged = 'Start on Tuesday at 07:00 sharp, so bring a flas';
 
 const choose = (text: string, chosen: string | null, other: string | null): string | null =>

@@ -9,7 +9,8 @@ import { setUpSharedTag } from './visitors/scene.ts';
 
 const comment = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
-const [question, answer] = [comment('Bo', 'How many?'), comment('Ana', 'Order twenty.')];
+const question = comment('Bo', 'How many?');
+const answer = comment('Ana', 'Order twenty.');
 const onChairs = (...comments: string[]): string => `{==chairs==}${comments.join('')}`;
 
 type Flags = Pick<Params<'notes.push'>['updates'][number], 'intent' | 'retracts'>;

@@ -97,7 +97,8 @@ describe('a laptop closes a thread offline, and is removed after a neighbour has
     ),
   )('the thread stays readable if laptop $closer resolved it $when', async ({ when, closer }) => {
     const { note, chen, read, replace } = await open(base, 5);
-    const [leaver, neighbour] = [office.laptops[closer]!, office.laptops[1 - closer]!];
+    const leaver = office.laptops[closer]!;
+    const neighbour = office.laptops[1 - closer]!;
     await arrange(...(when === 'before meeting the neighbour' ? ['CDE'] : ['AB', 'CDE']));
     if (when !== 'first') await replace(neighbour, 'noon', 'one');
     await office.time.pass(5_000);

@@ -96,7 +96,8 @@ describe.each(['has a full disk', 'is reopening the note'])('an edit that is hel
 
   const keys = (at: number, text: string): Splice[] => text.split('').map((key, i) => paste(at + i, key));
   const list = '- tent\n- long rope\n- maps';
-  const [deletion, move] = [[cut(6, 18)], [cut(6, 18), paste(25, '\n- long rope')]];
+  const deletion = [cut(6, 18)];
+  const move = [cut(6, 18), paste(25, '\n- long rope')];
 
   // prettier-ignore
   it.each<[string, Splice[], Splice[], string]>([

@@ -52,7 +52,8 @@ const replacing = (base: string, old: string, insert: string): Splice[] => [
 const comment = (name: string, thread: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread }, 'Why?');
 
-const [question, answer] = [comment('Ana', 'aaaaaa'), comment('Bo', 'aaaaaa')];
+const question = comment('Ana', 'aaaaaa');
+const answer = comment('Bo', 'aaaaaa');
 const thread = `We need {==chairs==}${question}${answer}.`;
 knownIssue(
   'deleting the last two comments of a thread at once removes its highlight',

@@ -31,7 +31,8 @@ async function watchLengths(laptop: Laptop, note: string): Promise<number[]> {
 
 it('a long version is restored although its new lines would not fit beside the lines that it removes', async () => {
   const { time } = office;
-  const [earlier, later] = [readings(0, 4_000), readings(1_500, 5_500)];
+  const earlier = readings(0, 4_000);
+  const later = readings(1_500, 5_500);
   const note = await office.createNote(earlier);
   await time.finish(ana.call('notes.edit', { note, splices: [{ from: 0, to: 300_000, insert: '' }], committed: true }));
   await time.finish(ana.call('notes.append', { note, text: readings(4_000, 5_500), committed: true }));
@@ -106,7 +107,8 @@ async function versionLengths(note: string): Promise<number[]> {
 }
 
 it.each(['its author', 'a colleague'])('a text stays a version when %s pastes a long one over it', async (who) => {
-  const [minutes, pasted] = [readings(0, 8), readings(100, 2_100)];
+  const minutes = readings(0, 8);
+  const pasted = readings(100, 2_100);
   const note = await office.createNote(minutes);
   const window = await office.time.finish((who === 'its author' ? ana : bo).open(note));
   window.replace({ from: 0, to: minutes.length, insert: pasted });

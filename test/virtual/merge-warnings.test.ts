@@ -5,7 +5,8 @@ import type { Laptop } from './support/laptop.ts';
 import { Office, type OfficeOptions } from './support/office.ts';
 
 const base = 'Rules\n\nThe gate may be opened.\n\nLock up at ten.\n';
-const [byAna, byBo] = ['The gate may be kept shut.', 'The gate may not be opened.'];
+const byAna = 'The gate may be kept shut.';
+const byBo = 'The gate may not be opened.';
 const guess = 'The gate may not be kept shut.';
 /** Long enough for the streams to close and for a new election, or for neighbours to exchange their drafts. */
 const whileMs = 8_000;

@@ -12,7 +12,9 @@ const dayMs = 24 * 3_600_000;
 const lookMs = 4_000;
 
 let group: SplitGroup;
-let desk: Laptop, bo: Laptop, travel: Laptop;
+let desk: Laptop;
+let bo: Laptop;
+let travel: Laptop;
 
 it('a visitor is never the user, even on the laptop that hosts them', async () => {
   await open();
@@ -113,7 +115,8 @@ describe('after Yes', () => {
 
   it('the bin erases what the other laptop wrote, which lists that last and without a badge', async () => {
     await openLinked();
-    const [minutes, agenda] = [await write(desk, 'Minutes'), await write(desk, 'Agenda')];
+    const minutes = await write(desk, 'Minutes');
+    const agenda = await write(desk, 'Agenda');
     await remove(bo, agenda);
     await call(desk, 'inbox.see', {});
     await remove(travel, minutes);
@@ -240,7 +243,8 @@ describe('a late Yes', () => {
 describe('a laptop that is gone', () => {
   it('keeps its notes in the bin, and its replacement takes over after Yes', async () => {
     await open({ travelName: 'Chen' });
-    const [minutes, agenda] = [await write(desk, 'Minutes'), await write(desk, 'Agenda')];
+    const minutes = await write(desk, 'Minutes');
+    const agenda = await write(desk, 'Agenda');
     await group.arrange('BC');
     await group.remove(bo, desk);
     await remove(bo, minutes);

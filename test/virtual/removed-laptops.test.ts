@@ -6,7 +6,11 @@ import { Sidebar } from './swarm/model/sidebar.ts';
 const budget = 'Pay 500 to the boat club.\nBring the tent.\nMeet on Monday.';
 
 let office: Office;
-let ana: Laptop, bo: Laptop, chen: Laptop, dee: Laptop, eva: Laptop;
+let ana: Laptop;
+let bo: Laptop;
+let chen: Laptop;
+let dee: Laptop;
+let eva: Laptop;
 let note: string;
 afterEach(() => office.close());
 

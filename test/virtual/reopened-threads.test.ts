@@ -8,7 +8,9 @@ import { Office } from './support/office.ts';
 
 const comment = (text: string, thread = 'aaaaaa'): string =>
   writeComment({ name: 'Ana', time: '2026-03-14T09:30:00Z', thread }, text);
-const [question, reply, other] = [comment('Which?'), comment('The red one'), comment('Too many', 'bbbbbb')];
+const question = comment('Which?');
+const reply = comment('The red one');
+const other = comment('Too many', 'bbbbbb');
 const list = '- tents\n- long rope\n- maps';
 const around = (passage: string, comments = question, base = list): Splice[] =>
   threadSplices(base.indexOf(passage), passage, 'aaaaaa', comments);

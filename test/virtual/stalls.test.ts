@@ -25,7 +25,8 @@ it("a starting laptop gets its only neighbour's changes at once, even while that
   const office = await Office.open({ laptops: 5, seed: 1 });
   onTestFinished(() => office.close());
   const { time, laptops } = office;
-  const [ana, bo] = [laptops[0]!, laptops[1]!];
+  const ana = laptops[0]!;
+  const bo = laptops[1]!;
   const note = await office.createNote('Tents');
   bo.crash();
   await time.finish(ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Two ' }], committed: true }));

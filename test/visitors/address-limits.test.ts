@@ -23,7 +23,9 @@ it('each address is limited to 256 connections', () => {
 
 it('a request flood blocks its own address for a few seconds, but no others', () => {
   const { limits, connect, wait } = begin();
-  const [flooding, idle, other] = [connect('192.0.2.7'), connect('192.0.2.7'), connect('192.0.2.8')];
+  const flooding = connect('192.0.2.7');
+  const idle = connect('192.0.2.7');
+  const other = connect('192.0.2.8');
   const answers = Array.from({ length: 2_000 }, () => limits.allowsRequest(flooding));
   expect(answers.filter(Boolean)).toHaveLength(998);
   expect([flooding, idle, other].map(({ destroyed }) => destroyed)).toEqual([true, true, false]);

@@ -28,10 +28,12 @@ it(
     expect(await ana.call('visits.list', {})).toEqual({ visits: [], port: null });
     expect(await isListening(`http://${ana.options.listen!.replace(':0', ':47151')}`)).toBe(false);
 
-    const [first, second] = [await share(ana, { type: 'note', note }), await share(ana, { type: 'all' }, 'read')];
+    const first = await share(ana, { type: 'note', note });
+    const second = await share(ana, { type: 'all' }, 'read');
     expect(first.url).toMatch(/^http:\/\/127[\d.]+:471\d\d\/#[\w-]{22}$/);
     expect(first.expiresAtMs - first.createdAtMs).toBe(3_600_000);
-    const [mia, noor] = [await VisitorClient.enter(first.url), await VisitorClient.enter(second.url, { name: 'Noor' })];
+    const mia = await VisitorClient.enter(first.url);
+    const noor = await VisitorClient.enter(second.url, { name: 'Noor' });
     expect(mia.visit.welcome).toMatchObject({ name: 'Mia', hostName: 'Ana', scope: { note }, access: 'write' });
     await mia.open(note);
     await expect
@@ -67,11 +69,9 @@ it('a link and its permissions survive a crash, and a reconnecting phone learns 
   const foreign = await addImage(ana);
   await writeNote(ana, 'Other', foreign.markdown);
   const note = await writeNote(ana, 'Plan', 'a');
-  const [link, ended, expiring] = [
-    await share(ana, { type: 'note', note }),
-    await share(ana, { type: 'all' }),
-    await share(ana, { type: 'all' }),
-  ];
+  const link = await share(ana, { type: 'note', note });
+  const ended = await share(ana, { type: 'all' });
+  const expiring = await share(ana, { type: 'all' });
   await ana.call('visits.end', { visit: ended.visit });
   const mia = await VisitorClient.enter(link.url);
   await (await mia.open(note)).type(foreign.markdown);
@@ -127,7 +127,8 @@ it('two members on one laptop use separate ports, the lab needs no group, and pr
     laptops.start({ name: 'Bo', listen }),
     laptops.start({ name: 'Chen', listen: 'none' }),
   ]);
-  const [notes, lab] = [await share(ana, { type: 'all' }), await share(teacher, { type: 'lab' })];
+  const notes = await share(ana, { type: 'all' });
+  const lab = await share(teacher, { type: 'lab' });
   expect(new URL(lab.url)).toMatchObject({ pathname: '/lab/', hash: '' });
   expect(new URL(lab.url).port).not.toBe(new URL(notes.url).port);
   await expect(share(teacher, { type: 'all' })).rejects.toMatchObject({ code: 'not-a-member' });

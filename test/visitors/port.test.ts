@@ -151,7 +151,8 @@ describe('the visitor port rejects', () => {
   it('long-polling requests for an unknown connection, oversized requests and floods', async () => {
     expect((await post(`${'0'.repeat(32)}/receive`)).status).toBe(404);
     const open = async (): Promise<string> => (await post(link.visit)).text();
-    const [large, fast] = [await open(), await open()];
+    const large = await open();
+    const fast = await open();
     // The member pings by answering a poll without content.
     const receive = async (): Promise<string> => {
       const response = await post(`${large}/receive`);
@@ -189,7 +190,9 @@ describe('the visitor port rejects', () => {
       [raw!, pinging!, deafSocket!, deafRequests].map((socket) => VisitorClient.enter(url, { socket })),
     );
     const overBoth = () => Promise.all(transports.map((transport) => VisitorClient.enter(url, { transport })));
-    const [large, complex, fast] = [await overBoth(), await overBoth(), await overBoth()];
+    const large = await overBoth();
+    const complex = await overBoth();
+    const fast = await overBoth();
     const residentBytes = async (): Promise<number> => (await ana.call('metrics', {})).memory.residentBytes;
     const bytesBefore = await residentBytes();
     const rawClosed = once(raw!, 'close');
@@ -240,7 +243,8 @@ describe('the visitor port rejects', () => {
 });
 
 it('a cursor beyond the end of the text is clamped before it reaches the others', async () => {
-  const [mia, noor] = [await VisitorClient.enter(link.url), await VisitorClient.enter(link.url)];
+  const mia = await VisitorClient.enter(link.url);
+  const noor = await VisitorClient.enter(link.url);
   await noor.open(note);
   const { epoch, version } = await mia.call('notes.open', { note });
   await mia.call('presence.show', { selection: { note, epoch, version, anchor: 1, head: 9_000 } });
@@ -305,7 +309,8 @@ it.each(transports)(
   "a visitor's traffic over %s reveals neither note text nor the link's secret",
   async (transport) => {
     const target = new URL(link.url);
-    const [sent, received]: [Buffer[], Buffer[]] = [[], []];
+    const sent: Buffer[] = [];
+    const received: Buffer[] = [];
     const relay = createServer((phone) => {
       const member = connect(Number(target.port), target.hostname);
       phone

@@ -59,7 +59,8 @@ describe.each(transports)('over %s', (transport) => {
     ] as const)(
       'with %s access to a %s, only the listed methods work, and nothing else leaves the laptop',
       async (access, type, listed) => {
-        const [picture, hiddenPicture] = [await addImage(ana), await addImage(ana)];
+        const picture = await addImage(ana);
+        const hiddenPicture = await addImage(ana);
         const hiddenFile = await addFile(ana, `zebra ${access}`);
         const hiddenText = `zebra common [[Open]] #zebra ${hiddenPicture.markdown} ${fileMarkdown(hiddenFile, 'zebra')}`;
         const hidden = await writeNote(ana, 'Zebra', hiddenText);
@@ -130,10 +131,8 @@ describe.each(transports)('over %s', (transport) => {
 
   describe('a link for a tag', () => {
     it('lists and searches notes with the tag or a nested tag, including those tagged later', async () => {
-      const [trip, child] = [
-        await writeNote(ana, 'Trip', 'tent #trip'),
-        await writeNote(ana, 'Spain', 'tent #Trip/spain'),
-      ];
+      const trip = await writeNote(ana, 'Trip', 'tent #trip');
+      const child = await writeNote(ana, 'Spain', 'tent #Trip/spain');
       const later = await writeNote(ana, 'Tent', 'tent #trips `#trip`');
       const mia = await visit({ type: 'tag', tag: 'TRIP' });
       expect((await mia.call('notes.list', {})).notes.map(({ note }) => note)).toEqual([child, trip]);
@@ -203,7 +202,8 @@ describe.each(transports)('over %s', (transport) => {
       const note = await writeNote(ana, 'Minutes', 'a empl b #temp😀late');
       const { url } = await share(ana, { type: 'note', note });
       const visitors = [await enter(url), await enter(url)];
-      const [first, second] = [await visitors[0]!.open(note), await visitors[1]!.open(note)];
+      const first = await visitors[0]!.open(note);
+      const second = await visitors[1]!.open(note);
       await Promise.all([first.change({ from: 2, insert: '#t' }), second.change({ from: 6, insert: 'ate,' })]);
       expect(await localText(ana, note)).toBe('a template, b #temp😀late');
       await expect.poll(() => first.text).toBe('a template, b #temp😀late');
@@ -212,7 +212,9 @@ describe.each(transports)('over %s', (transport) => {
     });
 
     it('can only fetch attachments that a member has put in the note', async () => {
-      const [own, foreign, later] = [await addImage(ana, png(4, 3, 300_000)), await addImage(ana), await addImage(ana)];
+      const own = await addImage(ana, png(4, 3, 300_000));
+      const foreign = await addImage(ana);
+      const later = await addImage(ana);
       await writeNote(ana, 'Other', foreign.markdown);
       const note = await writeNote(ana, 'Plan', own.markdown);
       const mia = await visit({ type: 'note', note });
@@ -237,8 +239,10 @@ describe.each(transports)('over %s', (transport) => {
     });
 
     it('can add a photo, which reaches every laptop but cannot be used through other links', async () => {
-      const [note, photo] = [await writeNote(ana, 'Plan', ''), png(4, 3, 500_000)];
-      const [mia, noor] = [await visit({ type: 'note', note }), await visit({ type: 'all' })];
+      const note = await writeNote(ana, 'Plan', '');
+      const photo = png(4, 3, 500_000);
+      const mia = await visit({ type: 'note', note });
+      const noor = await visit({ type: 'all' });
       expect(await uploadInChunks(mia, photo.content)).toBe(photo.name);
       await expect(noor.call('files.read', { name: photo.name })).rejects.toMatchObject({ code: 'file-unreadable' });
       const other = await noor.open(await writeNote(ana, 'Other', ''));
@@ -277,7 +281,8 @@ describe.each(transports)('over %s', (transport) => {
       for (const [index, window] of windows.entries())
         window.on('presence', ({ people }) => (seen[index] = people.filter(({ visitor }) => visitor !== undefined)));
       const { url } = await share(ana, { type: 'note', note });
-      const [mia, noor] = [await enter(url), await enter(url, { name: 'Noor' })];
+      const mia = await enter(url);
+      const noor = await enter(url, { name: 'Noor' });
       await noor.open(note);
       const editor = await mia.open(note);
       await editor.show();

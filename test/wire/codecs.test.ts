@@ -164,7 +164,13 @@ test('too many addresses are rejected before all are read', () => {
 
 test('an append request with more than 65,536 log entries is rejected', () => {
   const entries = raftpad.Entries.encode({ entries: Array<raftpad.Entry>(65_537).fill({ noOp: {} }), proposers: [] });
-  const [term, epoch, event, previousIndex, previousTerm, leaderCommit, round] = [1, 0, 0, 0, 0, 0, 0];
+  const term = 1;
+  const epoch = 0;
+  const event = 0;
+  const previousIndex = 0;
+  const previousTerm = 0;
+  const leaderCommit = 0;
+  const round = 0;
   const appendRequest = { previousIndex, previousTerm, entries, leaderCommit, round };
   expect(() =>
     frames.decodePeerFrame(raftpad.PeerFrame.encode({ raft: { term, epoch, event, appendRequest } })),

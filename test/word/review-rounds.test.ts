@@ -26,7 +26,8 @@ class ReviewedNote {
   closeAll(outcome: ClosedThreadLine['outcome']): void {
     const { threads, bare } = runToCompletion(commentedNote(this.text));
     for (const { key, places, comments } of threads) {
-      const [from, to] = [bare.positionOf(places[0].from), bare.positionOf(places[0].to)];
+      const from = bare.positionOf(places[0].from);
+      const to = bare.positionOf(places[0].to);
       this.#closed.push({
         thread: key,
         outcome,

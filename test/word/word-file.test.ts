@@ -151,7 +151,8 @@ describe('a Word file', () => {
   });
 
   it('reports what it could not include', async () => {
-    const [missing, webp] = [png(), `${'a'.repeat(64)}.webp`];
+    const missing = png();
+    const webp = `${'a'.repeat(64)}.webp`;
     const text = [
       '---\ntags: [camp]\n---',
       `${missing.markdown} ![](attachments/${webp}) ![logo](https://example.org/logo.png)`,

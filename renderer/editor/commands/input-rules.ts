@@ -90,10 +90,12 @@ function wrapping(state: EditorState, edit: KeyEdit): TransactionSpec | null {
     { from: text.from, insert: edit.text },
     { from: text.to, insert: sign.close },
   ]);
-  const [first, last] = [marks[0], marks.at(-1)];
+  const first = marks[0];
+  const last = marks.at(-1);
   if (first === undefined || last === undefined) return null;
   const changes = state.changes(signs === '【【' ? marks.map((mark) => asLinkBrackets(state, mark)) : marks);
-  const [anchor, head] = [changes.mapPos(Math.max(from, first.from), 1), changes.mapPos(Math.min(to, last.from), -1)];
+  const anchor = changes.mapPos(Math.max(from, first.from), 1);
+  const head = changes.mapPos(Math.min(to, last.from), -1);
   return { changes, selection: { anchor, head }, effects: setWrapped.of(signs), userEvent: 'input.format' };
 }
 

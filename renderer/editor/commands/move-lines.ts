@@ -35,7 +35,8 @@ const move =
     const [upper, lower] = direction === 1 ? [own, other] : [other, own];
     const gap = state.sliceDoc(upper.to, lower.from);
     // The first number sets where a list starts counting, so numbers don't move with their items.
-    const [ownNumber, otherNumber] = [numberAt(state, own.from), numberAt(state, other.from)];
+    const ownNumber = numberAt(state, own.from);
+    const otherNumber = numberAt(state, other.from);
     const swapsNumbers =
       ownNumber !== null && otherNumber !== null && ownNumber.text.length === otherNumber.text.length;
     let text = state.sliceDoc(own.from, own.to - (endsWithHardBreak(state, own.to) ? 1 : 0));
@@ -86,7 +87,8 @@ function exchangeOf(state: EditorState, direction: Direction): Exchange | null {
   const { doc } = state;
   const { from, to } = state.selection.main;
   const endsWithLineBreak = to > from && to === doc.lineAt(to).from;
-  const [first, last] = [doc.lineAt(from), doc.lineAt(endsWithLineBreak ? to - 1 : to)];
+  const first = doc.lineAt(from);
+  const last = doc.lineAt(endsWithLineBreak ? to - 1 : to);
   const frame = frameAt(state, from);
   if (frame !== null && frame.first.from < frame.last.from && last.to <= frame.last.to) {
     return exchangeInFrame(state, frame, { from: first.from, to: last.to }, direction);
@@ -194,7 +196,8 @@ function blockOf(state: EditorState, line: Line, quotes: string): TextRange {
 
 /** Lines that share a pair of marks stay together. */
 function withWholePairs(state: EditorState, { from, to }: TextRange): TextRange {
-  const [first, last] = [pairsAround(state, from)[0], pairsAround(state, to)[0]];
+  const first = pairsAround(state, from)[0];
+  const last = pairsAround(state, to)[0];
   if (first === undefined && last === undefined) return { from, to };
   return withWholePairs(state, wholeLines(state, { from: first?.from ?? from, to: last?.to ?? to }));
 }

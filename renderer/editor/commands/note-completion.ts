@@ -58,7 +58,8 @@ export function linkCompletion(targets: LinkTargets): CompletionSource {
   return async (context) => {
     const match = context.matchBefore(openLink);
     if (match === null || !isCompletionAvailable(context, 'links')) return null;
-    const [from, typed] = [match.from + '[['.length, match.text.slice('[['.length)];
+    const from = match.from + '[['.length;
+    const typed = match.text.slice('[['.length);
     const [title = '', heading] = typed.split(/#(.*)/);
     // If no note has that title, the `#` is part of the title, as in `[[C# basics]]`.
     const text =

@@ -188,7 +188,8 @@ function toggleIn(state: EditorState, range: TextRange, marks: PairMarks): Trans
   const { main } = state.selection;
   if (main.empty) return { changes, selection: { anchor: rewrite.cursor } };
   const selected = trimRange(state.doc, texts[0]?.text.from ?? main.from, texts.at(-1)?.text.to ?? main.to);
-  const [from, to] = [changes.mapPos(selected.from, 1), changes.mapPos(selected.to, -1)];
+  const from = changes.mapPos(selected.from, 1);
+  const to = changes.mapPos(selected.to, -1);
   return { changes, selection: main.anchor > main.head ? { anchor: to, head: from } : { anchor: from, head: to } };
 }
 

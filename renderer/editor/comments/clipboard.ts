@@ -54,10 +54,14 @@ const withoutComments = EditorView.clipboardOutputFilter.of((text, state) => {
   const { main } = state.selection;
   const marks = runsInLines(state, main).flatMap((run) => run.marks);
   const copied = marks.filter(({ from, to }) => main.empty || (from >= main.from && to <= main.to));
-  let [bare, done] = ['', 0];
+  let bare = '';
+  let done = 0;
   for (const { source } of copied) {
     const at = text.indexOf(source, done);
-    if (at >= 0) [bare, done] = [bare + text.slice(done, at), at + source.length];
+    if (at >= 0) {
+      bare = bare + text.slice(done, at);
+      done = at + source.length;
+    }
   }
   bare += text.slice(done);
   copiedLetters = lettersOf(bare);
@@ -163,7 +167,8 @@ function pasted(state: EditorState, range: TextRange, threads: readonly CutThrea
     return at === undefined ? null : range.from + at;
   };
   const found = threads.flatMap((thread) => {
-    const [from, last] = [find(thread.first), find(thread.last)];
+    const from = find(thread.first);
+    const last = find(thread.last);
     if (from === null || last === null || isInCode(state, from)) return [];
     return { ...thread, from, to: last + thread.last.words.length };
   });

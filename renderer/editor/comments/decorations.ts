@@ -26,7 +26,8 @@ import {
 import { conflictsField } from './conflicts.ts';
 
 const highlight = Decoration.mark({ class: 'cm-highlight' });
-const [passage, suggested] = [looksOf('passage'), looksOf('suggested')];
+const passage = looksOf('passage');
+const suggested = looksOf('suggested');
 /** Clicking here continues typing, so it opens no card. */
 const heldPassage = Decoration.mark({ class: 'cm-held-passage' });
 const firstVersion = Decoration.line({ class: 'cm-first-version' });

@@ -12,7 +12,8 @@ const aroundMarks = EditorState.transactionFilter.of((transaction) => {
   if (!docChanged || state.field(threadsField) === null || isCommentFreeCopy(state)) return transaction;
   const event = transaction.annotation(Transaction.userEvent) ?? '';
   const edits = textEvents.test(event) ? editsOf(transaction.changes) : [];
-  const [first, last] = [edits[0], edits.at(-1)];
+  const first = edits[0];
+  const last = edits.at(-1);
   const runs = first && last ? runsInLines(state, { from: first.from, to: last.to }) : [];
   // A command that rewrites a whole region, such as a table, preserves the marks itself.
   const isRewrite = runs.some((run) =>

@@ -130,7 +130,8 @@ function findMoved(doc: Text, byEdges: TextRange, words: PassageWords): DraftPas
  * passage is gone, and the result is an empty range at the better-matching end.
  */
 function findPassage(doc: Text, passage: UnsentComment['passage']): TextRange {
-  const [start, end] = [findEdge(doc, passage.start), findEdge(doc, passage.end)];
+  const start = findEdge(doc, passage.start);
+  const end = findEdge(doc, passage.end);
   const length = end.position - start.position;
   if (length >= 0 && length <= 2 * passage.length + contextLength) return { from: start.position, to: end.position };
   const { position } = start.matching >= end.matching ? start : end;
@@ -144,7 +145,8 @@ function findEdge(doc: Text, { before, after, line, column }: PassageEdge): { po
   const former = Math.min(formerLine.from + column, formerLine.to);
   let best = { position: former, matching: 0 };
   for (let position = 0; position <= text.length; position += 1) {
-    let [left, right] = [0, 0];
+    let left = 0;
+    let right = 0;
     while (left < before.length && text[position - 1 - left] === before[before.length - 1 - left]) left += 1;
     while (right < after.length && text[position + right] === after[right]) right += 1;
     const matching = left + right;

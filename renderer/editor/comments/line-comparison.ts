@@ -15,7 +15,8 @@ export type RemovedText =
 /** `other` consists of whole lines, and the range is the part of it that the editor lacks. */
 export function findRemovedTexts(other: ReadableText, { from: start, to: end }: TextRange): RemovedText[] {
   const touched = other.lines.filter(({ from, to }) => from <= end && start <= to);
-  const [first, last] = [touched[0], touched.at(-1)];
+  const first = touched[0];
+  const last = touched.at(-1);
   if (first === undefined || last === undefined || start === end) return [];
   const words = (range: TextRange): RemovedText[] => {
     const runs = other.runsOf(range);

@@ -35,9 +35,13 @@ export function passageAfter(passage: DraftPassage, transaction: Transaction): D
   const moved = findWritten(lines, transaction);
   if (moved !== null) return moved;
 
-  let [removed, isReplaced] = [passage, false];
+  let removed = passage;
+  let isReplaced = false;
   changes.iterChangedRanges((from, to, fromB, toB) => {
-    if (from <= passage.from && passage.to <= to) [removed, isReplaced] = [{ from, to }, fromB < toB];
+    if (from <= passage.from && passage.to <= to) {
+      removed = { from, to };
+      isReplaced = fromB < toB;
+    }
   });
   const deleted = {
     before: lines.before.slice(Math.max(0, lines.before.length - (passage.from - removed.from))),

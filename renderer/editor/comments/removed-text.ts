@@ -65,7 +65,8 @@ class AbsentWidget extends WidgetType {
   }
 
   override eq(other: AbsentWidget): boolean {
-    const [a, b] = [this.#content, other.#content];
+    const a = this.#content;
+    const b = other.#content;
     const isSameText = a.absent === b.absent || JSON.stringify(a.absent) === JSON.stringify(b.absent);
     const isSameLook =
       Object.entries(a.attributes).every(([name, value]) => b.attributes[name] === value) &&

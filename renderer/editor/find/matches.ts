@@ -192,7 +192,8 @@ function isInRemarkMark(state: EditorState, position: number): boolean {
 function isPadding(state: EditorState, range: TextRange): boolean {
   const { from, to } = range;
   if (/[^ \t]/.test(state.sliceDoc(from, to))) return false;
-  const [line, frame] = [state.doc.lineAt(from), frameAt(state, from)];
+  const line = state.doc.lineAt(from);
+  const frame = frameAt(state, from);
   if (frame?.name === 'FencedCode' && line.number === frame.first.number) return true;
   if (frame !== null && editableRangesOf(state, frame, line).length === 0) return true;
   return from < to && frame?.name === 'Table' && !cellsOf(state, line).some((cell) => contains(cell, range));

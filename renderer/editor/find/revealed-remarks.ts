@@ -11,7 +11,8 @@ import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 export function revealsRemark(state: EditorState, query: SearchQuery, changes: ChangeSet): boolean {
   if (!mayHaveRemarkLine(state.doc)) return false;
   const { state: after } = state.update({ changes, filter: false });
-  const [moves, hidden] = [IndexedChanges.of(changes, false), remarksIn(after)];
+  const moves = IndexedChanges.of(changes, false);
+  const hidden = remarksIn(after);
   // Searching for opening marks and leaving none is how to turn many remarks into ordinary text.
   const isUnmarkedOnPurpose = ({ from, to }: TextRange): boolean =>
     mayHaveRemarks(query.search) && !mayHaveRemarks(after.sliceDoc(moves.mapPos(from, -1), moves.mapPos(to, 1)));
@@ -43,7 +44,8 @@ function textAfter(remark: TextRange, before: Text, after: Text, moves: IndexedC
   const around = moves.touching(remark.from, remark.to).find(({ from, to }) => from <= remark.from && remark.to <= to);
   if (around === undefined)
     return { from: moves.mapPos(remark.from + open.length, -1), to: moves.mapPos(remark.to - close.length, 1) };
-  const [inserted, text] = [after.sliceString(around.newFrom, around.newTo), source.slice(open.length, -close.length)];
+  const inserted = after.sliceString(around.newFrom, around.newTo);
+  const text = source.slice(open.length, -close.length);
   const offset = inserted.indexOf(text, Math.max(0, inserted.indexOf(source)));
   const from = around.newFrom + offset;
   return { from, to: offset === -1 ? from : from + text.length };

@@ -23,7 +23,8 @@ export function typeSplices(note: EditorState, splices: readonly Splice[]): Chan
   );
   const moved = IndexedChanges.of(harmless);
   for (const { insert, ...range } of [...typed].reverse()) {
-    const [from, to] = [moved.mapPos(range.from), moved.mapPos(range.to)];
+    const from = moved.mapPos(range.from);
+    const to = moved.mapPos(range.to);
     editor.edit({ from, to }, (excerpt, original) => {
       const anchor = original.mapPos(from, from < to ? 1 : -1);
       const { state } = excerpt.update({

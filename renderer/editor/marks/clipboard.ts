@@ -22,14 +22,16 @@ export function copiedText(state: EditorState): string {
 }
 
 function copiedRange(state: EditorState, range: TextRange): string {
-  const [first, last] = [lineMarksAt(state, range.from), lineMarksAt(state, range.to)];
+  const first = lineMarksAt(state, range.from);
+  const last = lineMarksAt(state, range.to);
   const copiesLineMarks = first.line.from < last.line.from && frameAt(state, range.from) === null;
   let from = copiesLineMarks && range.from <= first.textFrom ? first.line.from : range.from;
   // A selection that ends before the text of a line leaves out the marks of that line.
   let to = copiesLineMarks && range.to <= last.textFrom && range.to < last.line.to ? last.line.from : range.to;
   const cutAt = (at: number): Pair[] =>
     pairsAround(state, at).filter((pair) => pair.kind !== 'symbol' && !contains(pair, state.selection.main));
-  const [opened, closed] = [cutAt(from), cutAt(to)];
+  const opened = cutAt(from);
+  const closed = cutAt(to);
   if (opened.length + closed.length === 0) return state.sliceDoc(from, to);
   for (const pair of opened) from = clamp(from, innerRangeOf(pair));
   for (const pair of closed) to = clamp(to, innerRangeOf(pair));

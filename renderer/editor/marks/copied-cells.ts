@@ -27,7 +27,8 @@ export function copiedCells(state: EditorState, range: TextRange, copy: Copy): s
   const { doc } = state;
   // A selection that ends at the start of a line has nothing in that line.
   const end = range.to > range.from && range.to === doc.lineAt(range.to).from ? range.to - 1 : range.to;
-  const [first, last] = [cutAt(range.from), cutAt(end)];
+  const first = cutAt(range.from);
+  const last = cutAt(end);
   if (first === null && last === null) return null;
   if (first !== null && first.table.from === last?.table.from)
     return first.cell.from === last.cell.from ? null : tableOfCells(state, first, range, copy);
@@ -44,7 +45,8 @@ function tableOfCells(state: EditorState, { table, rows }: CellLocation, range: 
     selectedRows.some((cells) => cells[column] !== undefined && isSelected(cells[column])),
   );
   const selectedText = (cell: Cell): string => {
-    const [from, to] = [Math.max(cell.from, range.from), Math.min(cell.to, range.to)];
+    const from = Math.max(cell.from, range.from);
+    const to = Math.min(cell.to, range.to);
     return from < to ? copy({ from, to }) : '';
   };
   const [only, ...others] = selectedRows.flat().filter(isSelected);

@@ -32,7 +32,8 @@ const moveSection =
     const neighbour = peers[peers.indexOf(heading) + direction];
     if (state.readOnly || neighbour?.level !== heading.level) return true;
 
-    const [own, other] = [sectionOf(state, heading, peers), sectionOf(state, neighbour, peers)];
+    const own = sectionOf(state, heading, peers);
+    const other = sectionOf(state, neighbour, peers);
     const between = direction === 1 ? state.sliceDoc(own.to, other.from) : state.sliceDoc(other.to, own.from);
     // A Setext heading would absorb the line above it.
     const isUnderlined = [heading, neighbour].some(({ node }) => isOneOf(node.name, underlinedHeadings));

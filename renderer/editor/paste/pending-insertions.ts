@@ -70,7 +70,8 @@ export class PendingInsertion {
     const from = changes.mapPos(this.#from, this.#replaced === '' && staysInFront ? -1 : 1);
     const to = Math.max(from, changes.mapPos(this.#to, -1));
     if (state.sliceDoc(from, to) !== this.#replaced) this.#replaced = '';
-    [this.#from, this.#to] = [from, from + this.#replaced.length];
+    this.#from = from;
+    this.#to = from + this.#replaced.length;
   }
 
   get sign(): DecorationSet {

@@ -71,7 +71,8 @@ class AuthorBar implements LayerMarker {
   }
 
   eq(other: AuthorBar): boolean {
-    const [a, b] = [this.#place, other.#place];
+    const a = this.#place;
+    const b = other.#place;
     return this.#looksLike(other) && a.left === b.left && a.top === b.top && a.height === b.height;
   }
 
@@ -99,7 +100,8 @@ class AuthorBar implements LayerMarker {
   }
 
   #looksLike(other: AuthorBar): boolean {
-    const [a, b] = [this.#mark, other.#mark];
+    const a = this.#mark;
+    const b = other.#mark;
     return (['name', 'color', 'initials', 'isKnown', 'isVisitor'] as const).every((key) => a[key] === b[key]);
   }
 

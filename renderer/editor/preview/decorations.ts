@@ -71,7 +71,8 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
   if (name === 'Document' || name === 'Section' || !preview.isFirstVisit(name, from, to)) return undefined;
   if (name === 'FencedCode' && decorateDiagram(node, preview)) return false;
   if (name === 'FrontMatter' && foldProperties(node, preview)) return false;
-  const [lineStyle, textStyle] = [lineStyles[name], textStyles[name]];
+  const lineStyle = lineStyles[name];
+  const textStyle = textStyles[name];
   if (lineStyle !== undefined) preview.eachLine(from, to, (each) => preview.add(lineStyle, each.from));
   if (textStyle !== undefined) preview.add(textStyle, from, to);
   if (isPlain(name)) return void preview.hideMarks(node);

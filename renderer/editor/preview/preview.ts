@@ -132,7 +132,9 @@ export class Preview {
 
   /** Returns the decorations that `decorate` adds to the block at `start`. */
   record(start: number, decorate: () => void): BlockDecorations {
-    const [decorations, hidden, tables] = [this.#decorations.length, this.#hidden.length, this.#tables.length];
+    const decorations = this.#decorations.length;
+    const hidden = this.#hidden.length;
+    const tables = this.#tables.length;
     decorate();
     return {
       start,

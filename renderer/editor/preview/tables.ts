@@ -61,7 +61,8 @@ function decorateCells(
 ): void {
   const contents = row.getChildren('TableCell');
   for (const [column, content] of contents.entries()) {
-    const [before, after] = [content.prevSibling, content.nextSibling];
+    const before = content.prevSibling;
+    const after = content.nextSibling;
     const from = column === 0 ? lineStart : (before?.from ?? lineStart);
     const to = column === contents.length - 1 ? row.to : (after?.from ?? row.to);
     const role = row.name === 'TableHeader' ? 'columnheader' : 'cell';

@@ -48,7 +48,8 @@ function insertedWording(
   suggestion: PositionedSuggestion,
   { before, after }: NoteEdit,
 ): Splice | undefined {
-  const [was, is] = [before.thread(suggestion.thread.key), after.thread(suggestion.thread.key)];
+  const was = before.thread(suggestion.thread.key);
+  const is = after.thread(suggestion.thread.key);
   const hasLostMarks = markCount(is) < markCount(was);
   const candidates = [
     ...earlier.filter(({ span }) => overlap(span, suggestion)),

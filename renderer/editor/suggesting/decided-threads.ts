@@ -12,7 +12,8 @@ export const closedByOthers = StateField.define<readonly string[]>({
     const isOwn =
       transaction.annotation(Transaction.remote) !== true || transaction.annotation(Transaction.addToHistory) !== false;
     if (isOwn && keys.length === 0) return keys;
-    const [before, changes] = [sharedTextOf(transaction.startState), sharedChangesOf(transaction)];
+    const before = sharedTextOf(transaction.startState);
+    const changes = sharedChangesOf(transaction);
     const closed = removedThreads({ before, after: sharedTextOf(transaction.state), changes }).map(({ key }) => key);
     if (closed.length === 0) return keys;
     return isOwn ? keys.filter((key) => !closed.includes(key)) : [...keys, ...closed];

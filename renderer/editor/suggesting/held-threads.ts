@@ -5,7 +5,8 @@ import { mapInwards, mapOutwards } from './text-changes.ts';
 
 /** Returns the shared note's threads, positioned in the held text. Their marks take up no space there. */
 export function heldThreads({ shared, own, changes: all }: HeldText): CommentThreads {
-  const [{ comments }, changes] = [shared, IndexedChanges.of(all)];
+  const { comments } = shared;
+  const changes = IndexedChanges.of(all);
   const ownThreads = new Set(own.map(({ thread }) => thread));
   const threads = comments.threads.map((thread): CommentThread => {
     const move = (place: ThreadOccurrence): ThreadOccurrence => {

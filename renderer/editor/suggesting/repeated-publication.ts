@@ -25,7 +25,8 @@ export function publicationInNote(
   // The host refuses a publication as a whole, so correcting one suggestion may free the others.
   const keys = new Set(changed.some((key) => refused.includes(key)) ? [...changed, ...refused] : changed);
   const splices = [...keys].flatMap((key) => {
-    const [seen, present] = [shared.thread(key), note.thread(key)];
+    const seen = shared.thread(key);
+    const present = note.thread(key);
     if (seen === undefined) return present?.comments.length === 1 ? removalOf(present) : [];
     const [wanted] = seen.comments;
     const first = present?.comments[0];

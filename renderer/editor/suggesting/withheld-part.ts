@@ -75,14 +75,17 @@ function piecesOf(
     from: shared.base.doc.lineAt(from).from,
     to: shared.base.doc.lineAt(to).to,
   }));
-  const [oldMarks, newMarks] = [marksIn(shared), marksIn(note)];
+  const oldMarks = marksIn(shared);
+  const newMarks = marksIn(note);
   let growth = 0;
   return splices.map((splice) => {
     const inserted = { from: splice.from + growth, to: splice.from + growth + splice.insert.length };
     growth = inserted.to - splice.to;
     const marks = [...oldMarks(splice), ...newMarks(inserted)];
-    const [before, after] = [shared.inBase(splice), note.inBase(inserted)];
-    const [was, is] = [shared.base.sliceDoc(before.from, before.to), note.base.sliceDoc(after.from, after.to)];
+    const before = shared.inBase(splice);
+    const after = note.inBase(inserted);
+    const was = shared.base.sliceDoc(before.from, before.to);
+    const is = note.base.sliceDoc(after.from, after.to);
     // Markup such as `**` has its other half somewhere on the line.
     const changesPlace = was !== is && (hasWords(was + is) ? places : lines).some((place) => meet(place, before));
     const isAtPlace = changesPlace || marks.some(({ key, isReply }) => !isReply && open.includes(key));

@@ -40,7 +40,8 @@ export function noteLanguage(): Extension {
 
 /** Parses a long note to its end if links or footnotes may be defined there. */
 const farDefinitions = ViewPlugin.define((view) => {
-  const [sliceMs, pauseMs] = [5, 20];
+  const sliceMs = 5;
+  const pauseMs = 20;
   const parse = (): void => {
     if (!forceParsing(view, view.state.doc.length, sliceMs)) waiting = setTimeout(parse, pauseMs);
   };

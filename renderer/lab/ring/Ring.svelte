@@ -81,7 +81,8 @@
     const isLost = fate === 'lost';
     // Lessons pause just as a message is sent, so it must be visible from the start.
     const scale = Math.min(1, isLost ? 2 * (1 - part) : 0.7 + 3 * Math.min(part, 1 - part)) * (isCrowd ? 0.75 : 1);
-    const [a, b] = [placeOf(from), placeOf(to)];
+    const a = placeOf(from);
+    const b = placeOf(to);
     const end = Math.min(0.35, (ring.radius + 9) / Math.hypot(a.x - b.x, a.y - b.y));
     return {
       message,

@@ -88,7 +88,8 @@ export function headOf(line: Line, size: number): string {
 }
 
 export function distanceTo({ from, to, bow }: Arrow, { x, y }: Point): number {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const part = Math.max(0, Math.min(1, ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(from.x + part * dx + 4 * bow * part * (1 - part) - x, from.y + part * dy - y);
 }

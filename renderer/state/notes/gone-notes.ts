@@ -161,7 +161,8 @@ export class GoneNotes {
     // The dialog shows the title of a single note.
     if (isOwnErasure && bin.erasing?.length === 1) bin.erasing = null;
     if (!isOwnErasure) this.#erasers.set(note, erasedBy);
-    const [wasOpen, hasKeptText] = [notes.panes.shows(note), notices.tellsOfKeptText(note)];
+    const wasOpen = notes.panes.shows(note);
+    const hasKeptText = notices.tellsOfKeptText(note);
     // The focus stays out of the other pane, where the user's next keystrokes do not belong.
     notes.panes.close(note);
     openNotes.forget(note);

@@ -40,7 +40,8 @@
   }
 
   function dayAfterKey({ key, shiftKey }: KeyboardEvent): Day | undefined {
-    const [weekStart, months] = [startOfWeek(focused, i18n.formats.firstWeekday), shiftKey ? 12 : 1];
+    const weekStart = startOfWeek(focused, i18n.formats.firstWeekday);
+    const months = shiftKey ? 12 : 1;
     return {
       ArrowLeft: addDays(focused, -1),
       ArrowRight: addDays(focused, 1),

@@ -68,7 +68,8 @@ function hintTypeOf(step: ReplayedStep, steps: readonly ReplayedStep[], servers:
 function callsForChange(message: Reply, from: number, state: CheckedState): boolean {
   if (message.reply.term > state.currentTerm) return true;
   if (state.role !== 'leader' || message.kind === 'RequestVoteReply') return false;
-  const [nextIndex, matchIndex] = [state.nextIndex?.[from] ?? Infinity, state.matchIndex?.[from] ?? Infinity];
+  const nextIndex = state.nextIndex?.[from] ?? Infinity;
+  const matchIndex = state.matchIndex?.[from] ?? Infinity;
   if (message.kind === 'InstallSnapshotReply') return nextIndex <= message.args.lastIncludedIndex;
   if (message.reply.success) return matchIndex < confirmedIndex(message);
   return nextIndex > 1 && nextIndex === message.args.prevLogIndex + 1;

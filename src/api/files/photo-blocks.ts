@@ -37,7 +37,8 @@ export function blocksOf(bytes: Uint8Array): PhotoBlock[] {
 /** Returns a copy of the file without `blocks`, which must be in file order. */
 export function withoutBlocks(bytes: Uint8Array, blocks: readonly PhotoBlock[]): Uint8Array<ArrayBuffer> {
   const result = new Uint8Array(blocks.reduce((length, { from, to }) => length - (to - from), bytes.length));
-  let [read, written] = [0, 0];
+  let read = 0;
+  let written = 0;
   for (const { from, to } of [...blocks, { from: bytes.length, to: bytes.length }]) {
     result.set(bytes.subarray(read, from), written);
     written += from - read;

@@ -6,7 +6,8 @@ type OrderedTask = Pick<TaskLine, 'due'> & { readonly isNew?: boolean };
 
 /** New tasks come first, and tasks without a date last. */
 export function compareTasks(a: OrderedTask, b: OrderedTask): number {
-  const [first, second] = [a.due ?? 'never', b.due ?? 'never'];
+  const first = a.due ?? 'never';
+  const second = b.due ?? 'never';
   return newFirst(a, b) || Number(first > second) - Number(first < second);
 }
 

@@ -10,7 +10,11 @@ import { LivenessPhase, steadySeed } from '../runs/liveness-phase.ts';
 import type { InFlightMessage, Trial } from '../runs/trial.ts';
 import { LessonMarks } from './lesson-marks.ts';
 
-export const [ana, bo, chen, dee, eli] = [0, 1, 2, 3, 4] as const;
+export const ana = 0;
+export const bo = 1;
+export const chen = 2;
+export const dee = 3;
+export const eli = 4;
 
 export interface PreparedScene {
   readonly name: SceneName;

@@ -7,7 +7,9 @@ import type { InFlightMessage } from '../runs/trial.ts';
 import { ana, bo, chen, dee, eli, type PreparedScene, type SceneDirector } from './director.ts';
 import { receives, responds } from './lesson-marks.ts';
 
-const [writer, reader, laterReader] = [1, 2, 3];
+const writer = 1;
+const reader = 2;
+const laterReader = 3;
 
 export const readScenes: readonly PreparedScene[] = [
   {

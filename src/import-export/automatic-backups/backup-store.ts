@@ -52,7 +52,8 @@ export class BackupStore {
    */
   async requireFolder(marker: { readonly id: string; readonly isNew: boolean }): Promise<void> {
     const { files } = this.directory;
-    const [folder, markerName] = [dirname(this.path), backupMarkerName(marker.id)];
+    const folder = dirname(this.path);
+    const markerName = backupMarkerName(marker.id);
     if ((await files.list(folder)).includes(markerName)) return;
     if (!marker.isNew && (await this.datedFiles()).length === 0)
       throw Object.assign(new Error('This is not the folder that was chosen.'), { code: 'ENOENT' });

@@ -72,7 +72,8 @@ export async function withRoom(
  */
 function countersToKeep(ofDay: readonly DatedFile[]): number[] {
   const distinct = [...new Map(ofDay.map((file) => [file.counter, file])).values()];
-  const [current, earlier] = [distinct.filter(isInStore), distinct.filter((file) => !isInStore(file))];
+  const current = distinct.filter(isInStore);
+  const earlier = distinct.filter((file) => !isInStore(file));
   return [...current.slice(0, 2), ...current.slice(-1), ...earlier].flatMap(({ counter, base }) => [
     counter,
     base ?? counter,

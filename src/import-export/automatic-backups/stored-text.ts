@@ -69,7 +69,8 @@ export class StoredText {
 
   /** Returns null if all the text must be written. The base is read as a restore would, so changes never build on a bad one. */
   async #baseDataOn(day: number): Promise<Buffer | null> {
-    const [base, store] = [this.#base, this.#store];
+    const base = this.#base;
+    const store = this.#store;
     if (base?.file.day !== day || base.bytesSince >= base.bytes) return null;
     return await baseData(store.at(base.file.name), base.file.counter, store.directory).catch(() => null);
   }

@@ -95,7 +95,8 @@ export class ConvertedText {
   }
 
   toString(): string {
-    let [result, end] = ['', 0];
+    let result = '';
+    let end = 0;
     for (const { from, to, text } of this.#replacements.sort((a, b) => a.from - b.from)) {
       // If links overlap, as in `<a href="a.md">[b</a>](b.md)`, only the first is converted.
       if (from < end) continue;

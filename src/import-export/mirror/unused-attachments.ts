@@ -23,7 +23,8 @@ export async function removeUnusedAttachments(folder: string, names: readonly st
   for await (const text of textsIn(folder))
     for (const hash of text.match(hashes) ?? []) unused.delete(hash.slice(-hashLength));
   for (const name of names) {
-    const [path, hash] = [join(folder, attachmentAddress(name)), name.slice(0, hashLength)];
+    const path = join(folder, attachmentAddress(name));
+    const hash = name.slice(0, hashLength);
     if (unused.has(hash) && (await hashOfFile(path).catch(nullIfMissing)) === hash) await rm(path, { force: true });
   }
   await nodeFiles.syncDirectory(join(folder, attachmentAddress('')));

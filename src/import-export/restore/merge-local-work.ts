@@ -39,7 +39,8 @@ export async function mergeLocalWork(
   cluster: Cluster,
   { vouch, limit }: { readonly vouch: boolean | undefined; readonly limit: TimeLimit },
 ): Promise<MergedWork> {
-  const [settled, changed] = [new Set<NoteId>(), new Set<NoteId>()];
+  const settled = new Set<NoteId>();
+  const changed = new Set<NoteId>();
   if (localWork === null || cluster.id !== description.clusterId) return { settled, merged: 0 };
   const { clock, notes, driver, noteSync, documents, attachmentStore } = cluster.parts;
   const { editor, drafts, commands } = localWork;

@@ -80,7 +80,8 @@ function targetOf(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
     case 'LinkReference': {
       const url = urlNodeOf(node);
       if (url === null) return null;
-      const [written, meant] = [note.textOf(url), note.destinationOf(node)?.address];
+      const written = note.textOf(url);
+      const meant = note.destinationOf(node)?.address;
       return node.name === 'LinkReference'
         ? fileAt('definition', written, '', meant)
         : withLabel(fileAt('inline', written, '', meant), node, note);

@@ -286,7 +286,8 @@ export class ArchivedCopyNotes {
 
   /** Throws ApiError `unknown-note`. */
   read(note: NoteId): { title: string; text: string; pending: readonly (readonly [number, number])[] } {
-    const [found, session] = [this.#readable.notes.note(note), this.#waiting.get(note)];
+    const found = this.#readable.notes.note(note);
+    const session = this.#waiting.get(note);
     if (found === null && session === undefined)
       throw new ApiError('unknown-note', 'This copy does not contain the note.');
     const title = session?.title ?? found?.title ?? '';

@@ -17,7 +17,8 @@ export function wasSkippedByEarlierRejoin(note: NoteId, abandoned: AbandonedEpoc
   // Only an entry that the earlier laptop knew to be committed has a stamp that this one can predict.
   const wasCommitted = branchesOf(abandoned).some(({ from }) => index <= mergedPartIn(surviving, from).index);
   if (index <= commonIndex || !wasCommitted) return false;
-  const [aliases, theirs] = [logVector(abandoned, index), surviving.find(note)?.vector ?? null];
+  const aliases = logVector(abandoned, index);
+  const theirs = surviving.find(note)?.vector ?? null;
   if (aliases === null || theirs === null) return false;
   return ![...aliases].some(([writer, step]) => step > commonIndex && hasSeen(theirs, { writer, step }));
 }

@@ -32,7 +32,8 @@ function removedTags(note: NoteId, ownText: string, abandoned: AbandonedEpoch, s
 }
 
 function tagsInSeenLines(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): string[] {
-  const [own, theirs] = [loggedVersion(note, abandoned), surviving.find(note)?.stamped() ?? null];
+  const own = loggedVersion(note, abandoned);
+  const theirs = surviving.find(note)?.stamped() ?? null;
   if (own === null || theirs === null) return [];
   const { vector } = translateVersion(note, own, abandoned, surviving);
   const tagged = taggedLines(theirs.text.toJSON());

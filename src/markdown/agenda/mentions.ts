@@ -127,7 +127,8 @@ export class GroupNames {
  *     others      me@Ana    陈明@ana.org    info@陈明.中国    example.org/@ana    \@Ana
  */
 function isMeant({ from, to }: PersonMention, text: string, previousEnd: number): boolean {
-  const [before, behind] = [text.slice(Math.max(0, from - 2), from), text.slice(to, to + 3)];
+  const before = text.slice(Math.max(0, from - 2), from);
+  const behind = text.slice(to, to + 3);
   if (before.endsWith('/')) return previousEnd === from - 1;
   if (/[\\@]$/.test(before)) return false;
   if (/[\p{L}\p{N}_+-]$/u.test(before) && /^\.[a-z]{2}/.test(behind)) return false;

@@ -43,7 +43,8 @@ function marksOutsideCode({ text, offset }: InlineContext): CriticMark[] {
 function parseAround(marks: readonly CriticMark[], context: InlineContext, inner: MarkdownParser): Element[] {
   const { offset, end } = context;
   const bare = [...marks, { from: end }].map(({ from }, i) => context.slice(marks[i - 1]?.to ?? offset, from));
-  let [next, shift] = [0, 0];
+  let next = 0;
+  let shift = 0;
   /** Emits the marks up to a position in the stripped text. */
   const takeMarks = (position: number, into: Element[]): void => {
     for (let mark = marks[next]; mark !== undefined && mark.from - shift <= position; mark = marks[++next]) {

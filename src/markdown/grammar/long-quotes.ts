@@ -14,7 +14,8 @@ const longQuote: LeafBlockParser = {
     if (quoted.marks.length < manyMarks) return false;
     const { start, content } = leaf;
     const inline = context.parser.parseInline(content, start);
-    const [children, nested]: [Element[], Element[]] = [[], []];
+    const children: Element[] = [];
+    const nested: Element[] = [];
     let next = 0;
     for (const mark of quoted.marks) {
       for (let node = inline[next]; node !== undefined && node.to < mark.to; node = inline[++next]) children.push(node);

@@ -36,7 +36,8 @@ export function addedRows(state: EditorState, { from, to, insert }: Splice): Add
   if (linesOf(insert).length <= old.length) return null;
 
   const range = { from: lineMarksAt(state, from).textFrom, to: doc.lineAt(to).to };
-  const [left, right] = [textOf(range.from, from), textOf(to, range.to)];
+  const left = textOf(range.from, from);
+  const right = textOf(to, range.to);
   const typed = linesOf(insert).filter((line) => line.trim() !== '');
   const isInHead = to < dashes.from;
   // A passage that includes the delimiter row may also change the columns.
@@ -61,7 +62,9 @@ export function addedRows(state: EditorState, { from, to, insert }: Splice): Add
     return isWhole(row) ? row : completed(row, columns);
   });
   const lineBreak = `\n${outer}`;
-  const [above, own, below] = [rows.slice(0, first), rows.slice(first, last + 1), rows.slice(last + 1)];
+  const above = rows.slice(0, first);
+  const own = rows.slice(first, last + 1);
+  const below = rows.slice(last + 1);
   // Only the header can be above the delimiter row.
   if (from < dashes.from) below.unshift(...above.splice(0));
   return {
@@ -88,7 +91,8 @@ const contentOf = (text: string): string =>
  */
 function mostSimilar(lines: readonly string[], old: string): number {
   const wanted = contentOf(old);
-  const [characters, cells] = [wanted.split(''), old.split(bar).length];
+  const characters = wanted.split('');
+  const cells = old.split(bar).length;
   const scores = lines.map((line) => {
     if (contentOf(line) === wanted) return Infinity;
     const { start, end } = commonTokenEnds(contentOf(line).split(''), characters);

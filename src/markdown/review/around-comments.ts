@@ -42,7 +42,8 @@ export function mapAroundComments(
   for (const mark of bare.marks) {
     const { source } = mark;
     const from = indexed.mapPos(mark.from, 1);
-    const [before, after] = [mark.from - lengthOfMarks, from - lengthOfMarks];
+    const before = mark.from - lengthOfMarks;
+    const after = from - lengthOfMarks;
     lengthOfMarks += source.length;
     let at = targets.get(mark);
     if (at === undefined) {

@@ -46,7 +46,8 @@ const minMatchLength = 24;
  */
 export function* restoredVersion(current: string, version: string, closings: KnownClosings): Generator<void, string> {
   if (!mayHaveCriticMarks(current) && !mayHaveCriticMarks(version) && closings.closed.length === 0) return version;
-  const [now, then] = [yield* threadedText(current), yield* threadedText(version)];
+  const now = yield* threadedText(current);
+  const then = yield* threadedText(version);
   const edit = headlessEditor(now.bare.text).update({
     changes: wordSplices(now.bare.text, then.bare.text),
     filter: false,
@@ -82,7 +83,8 @@ export function* restoredVersion(current: string, version: string, closings: Kno
 function* withThreads(text: Text, attached: readonly AttachedThread[]): Generator<void, string> {
   const { bare } = yield* threadedText(text.toString());
   const marks = attached.flatMap((thread) => {
-    const [from, to] = [bare.sourceOf(thread.from), bare.sourceOf(thread.to - 1) + 1];
+    const from = bare.sourceOf(thread.from);
+    const to = bare.sourceOf(thread.to - 1) + 1;
     const id = readComment(thread.comments[0] ?? '').signature?.thread ?? null;
     const overlaps = attached.some((other) => other !== thread && other.from < thread.to && thread.from < other.to);
     return overlaps
@@ -122,7 +124,8 @@ function disappears({ from, to }: TextRange, changes: ChangeSet, splices: readon
 }
 
 function detached({ comments, places: [place] }: CommentThread, { bare }: ThreadedText): DetachedThread {
-  const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
+  const from = bare.positionOf(place.from);
+  const to = bare.positionOf(place.to);
   return {
     comments: comments.map(({ source }) => source),
     passage: bare.text.slice(from, to),
@@ -190,10 +193,14 @@ function bestMatch({ passage, prefix, suffix }: DetachedThread, text: string): T
   let needed = Math.min(minMatchLength - passage.length, prefix.length + suffix.length);
   for (let from = text.indexOf(passage); from !== -1; from = text.indexOf(passage, from + 1)) {
     const to = from + passage.length;
-    let [left, right] = [0, 0];
+    let left = 0;
+    let right = 0;
     while (left < prefix.length && text[from - left - 1] === prefix.at(-left - 1)) left += 1;
     while (right < suffix.length && text[to + right] === suffix[right]) right += 1;
-    if (left + right >= needed) [best, needed] = [{ from, to }, left + right + 1];
+    if (left + right >= needed) {
+      best = { from, to };
+      needed = left + right + 1;
+    }
   }
   return best;
 }

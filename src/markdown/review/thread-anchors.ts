@@ -96,7 +96,8 @@ function needsLabel({ from, to, thread }: Move, moves: readonly Move[], note: Co
 
 /** Returns the comments that start more than one thread, which only happens with threads from other apps. */
 export function repeatedFirstComments(threads: readonly CommentThread[]): Set<string> {
-  const [seen, repeated] = [new Set<string>(), new Set<string>()];
+  const seen = new Set<string>();
+  const repeated = new Set<string>();
   for (const comment of threads.map(firstCommentOf)) {
     if (seen.has(comment)) repeated.add(comment);
     seen.add(comment);

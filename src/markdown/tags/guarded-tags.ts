@@ -65,7 +65,8 @@ function sparing(before: Text, changes: ChangeSet, { from, to, separator }: Kept
   });
   const spared = ChangeSet.of(outside, before.length);
   const text = spared.apply(before);
-  const [start, end] = [spared.mapPos(from, 1), spared.mapPos(to, -1)];
+  const start = spared.mapPos(from, 1);
+  const end = spared.mapPos(to, -1);
   const isApart = (neighbour: string): boolean => ['', '\n', separator].includes(neighbour);
   const separators = [
     isApart(text.sliceString(Math.max(0, start - 1), start)) ? [] : { from: start, insert: separator },

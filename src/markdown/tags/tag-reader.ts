@@ -61,7 +61,8 @@ function keysOf(tags: readonly TagOccurrence[]): TagKeys {
 
 function changedRange(before: string, after: string): ChangedRange {
   const shorter = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < shorter && before.charCodeAt(start) === after.charCodeAt(start)) start += 1;
   while (
     start + end < shorter &&

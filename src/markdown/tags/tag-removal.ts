@@ -70,7 +70,8 @@ function withOwnMarks(text: string, tag: PositionedTag): PositionedTag {
 function wholeLine(text: string, run: TextRange): TextRange | null {
   const { before, after } = lineAround(text, run);
   if (!/^\s*(?:-\s*)?$/.test(before) || !/^[\s,，、]*$/.test(after)) return null;
-  const [from, end] = [run.from - before.length, run.to + after.length];
+  const from = run.from - before.length;
+  const end = run.to + after.length;
   const to = text[end] === '\n' ? end + 1 : end;
   const followsEmptyLine = from >= 2 && text.startsWith('\n\n', from - 2);
   if (to === end) return { from: Math.max(0, from - (followsEmptyLine ? 2 : 1)), to };

@@ -56,7 +56,8 @@ export function applyTagEditToLines(texts: readonly string[], edit: TagEdit): (s
   const lines: (string | null)[] = [...texts];
   for (const { from, to, insert } of changes === null ? [] : splicesOf(changes).reverse()) {
     for (let number = note.lineAt(from).number; number <= note.lineAt(to).number; number += 1) {
-      const [line, text] = [note.line(number), lines[number - 1] ?? ''];
+      const line = note.line(number);
+      const text = lines[number - 1] ?? '';
       const rest = text.slice(0, Math.max(0, from - line.from)) + insert + text.slice(to - line.from);
       lines[number - 1] = rest === '' && line.length > 0 ? null : rest;
     }

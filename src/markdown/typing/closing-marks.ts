@@ -102,7 +102,8 @@ function paddingAfter(content: string, { close }: VerbatimPair): string {
 }
 
 function paddingAtCursor(state: EditorState, pair: VerbatimPair): string {
-  const [{ from, to }, { head }] = [innerRangeOf(pair), state.selection.main];
+  const { from, to } = innerRangeOf(pair);
+  const { head } = state.selection.main;
   const padding = paddingAfter(state.sliceDoc(from, head), pair);
   return state.sliceDoc(head, to) === padding ? padding : '';
 }

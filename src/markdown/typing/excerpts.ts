@@ -136,7 +136,8 @@ function marksOf(doc: Text, container: SyntaxNode): string {
 }
 
 function openingOfText(state: EditorState, block: SyntaxNode, position: number): string {
-  const [first, own] = [lineMarksAt(state, block.from), lineMarksAt(state, position)];
+  const first = lineMarksAt(state, block.from);
+  const own = lineMarksAt(state, position);
   const pairs = pairsAround(state, position);
   // A remark may only contain blank lines if it starts its paragraph.
   const before = pairs[0]?.from === block.from ? '' : `${filler} `;
@@ -171,11 +172,15 @@ function definitionsFor(state: EditorState, range: TextRange): TextRange[] {
 
 /** The rules for collapsible sections only apply while all tags have a partner. */
 function missingDetailsTags(state: EditorState, range: TextRange): Record<'above' | 'below', string> {
-  let [opened, open] = [0, 0];
+  let opened = 0;
+  let open = 0;
   parsedNoteOf(state).visitTouching(range, (node) => {
     if (!isOneOf(node.name, ['DetailsStart', 'Summary', 'DetailsEnd']) || !contains(range, node)) return;
     if (node.name === 'DetailsStart') open += 1;
-    else if (open === 0) [opened, open] = [opened + 1, 1];
+    else if (open === 0) {
+      opened = opened + 1;
+      open = 1;
+    }
     if (node.name === 'DetailsEnd') open -= 1;
   });
   return { above: '<details>\n\n'.repeat(opened), below: '\n\n</details>'.repeat(open) };

@@ -64,7 +64,8 @@ function completesRemarkMark({ before, insert, after }: LineEdit): boolean {
 
 /** What a mark means depends on the kind of character next to it. */
 function keepsNeighbours({ before, removed, insert, after }: LineEdit): boolean {
-  const [left, right] = [before.slice(-1), after.slice(0, 1)];
+  const left = before.slice(-1);
+  const right = after.slice(0, 1);
   return (
     left !== '\\' &&
     (!markup.test(left) || areAlike((removed + right).slice(0, 1), (insert + right).slice(0, 1))) &&

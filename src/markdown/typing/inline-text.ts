@@ -30,7 +30,8 @@ export function nestedParts(range: TextRange, pairs: readonly Pair[]): TextRange
   const { from, to } = range;
   for (const pair of pairs) {
     const text = innerRangeOf(pair);
-    const [hasStart, hasEnd] = [pair.from < from && from < pair.to, pair.from < to && to < pair.to];
+    const hasStart = pair.from < from && from < pair.to;
+    const hasEnd = pair.from < to && to < pair.to;
     if (hasStart && hasEnd) {
       if (!contains(text, range)) return intersectRanges(range, [text]).flatMap((part) => nestedParts(part, pairs));
     } else if (hasStart || hasEnd) {

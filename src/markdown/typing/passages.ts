@@ -13,7 +13,8 @@ export function passageIn(state: EditorState, range: TextRange): TextRange | nul
   const texts = inlineTexts(state, range)
     .flatMap((text) => withoutBlockMarks(state, text))
     .filter((text) => takesComments(state, text));
-  const [first, last] = [texts[0], texts.at(-1)];
+  const first = texts[0];
+  const last = texts.at(-1);
   if (first === undefined || last === undefined) return null;
   const from = first.to - state.sliceDoc(first.from, first.to).trimStart().length;
   const to = last.from + state.sliceDoc(last.from, last.to).trimEnd().length;

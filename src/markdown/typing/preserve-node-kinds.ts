@@ -159,7 +159,8 @@ function repairsOf(before: EditorState, line: Line, state: EditorState, mapping:
   const start = mapping.mapPos(first.from, 1);
   if (state.doc.lineAt(start).from !== start) return [];
   const blankLine = { from: start, insert: `${blankLineOf(lineMarksAt(before, first.from))}\n` };
-  const [belowText, atMargin] = [outdent(state, start, depthAbove(state, start)), outdent(state, start, 0)];
+  const belowText = outdent(state, start, depthAbove(state, start));
+  const atMargin = outdent(state, start, 0);
   return [belowText, blankLine, [blankLine, belowText], atMargin, [blankLine, atMargin]]
     .map((changes) => state.update({ changes, filter: false }))
     .filter(({ docChanged }) => docChanged);

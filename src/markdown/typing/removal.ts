@@ -14,7 +14,8 @@ export function removalOf(state: EditorState, range: TextRange, isReplaced: bool
   for (const frame of [frameAt(state, from), frameAt(state, to)]) {
     if (frame === null) continue;
     if (!coversFrame(state, frame, range)) return removalAround(state, frame, { from, to }, isReplaced);
-    [from, to] = [Math.min(from, frame.from), Math.max(to, frame.last.to)];
+    from = Math.min(from, frame.from);
+    to = Math.max(to, frame.last.to);
   }
   // Without its blank line, the table would absorb the rest of the last line.
   const line = state.doc.lineAt(from);
@@ -72,7 +73,8 @@ function removalBelow(state: EditorState, { name, last }: Frame, to: number): Te
  *     '## ‸ab⏎> c‸d' Backspace → '## ‸d'
  */
 function removalOfLines(state: EditorState, { from, to }: TextRange, isReplaced: boolean): TextRange[] {
-  const [first, last] = [lineMarksAt(state, from), lineMarksAt(state, to)];
+  const first = lineMarksAt(state, from);
+  const last = lineMarksAt(state, to);
   const start = Math.max(from, first.textFrom);
   const end = Math.max(to, last.textFrom);
   const includesFirstMarks = from === first.line.from && from < to;

@@ -255,10 +255,8 @@ export class Rewrite {
     // The lengths of the words just outside the pair, and of the punctuation just inside it.
     const wordBefore = lengthOf(/[\p{L}\p{N}\p{M}]*$/u, this.doc.sliceString(Math.max(0, pair.from - 100), pair.from));
     const wordAfter = lengthOf(/^[\p{L}\p{N}\p{M}]*/u, this.doc.sliceString(pair.to, pair.to + 100));
-    const [firstPunctuation, lastPunctuation] = [
-      lengthOf(/^[^\p{L}\p{N}]/u, inner),
-      lengthOf(/[^\p{L}\p{N}]$/u, inner),
-    ];
+    const firstPunctuation = lengthOf(/^[^\p{L}\p{N}]/u, inner);
+    const lastPunctuation = lengthOf(/[^\p{L}\p{N}]$/u, inner);
     const isUnderscore = pair.open.startsWith('_');
     const isStartRefused = wordBefore > 0 && (firstPunctuation > 0 || isUnderscore);
     const isEndRefused = wordAfter > 0 && (lastPunctuation > 0 || isUnderscore);
@@ -306,7 +304,8 @@ export class Rewrite {
       if (style === null) continue;
       const { from, to } = innerRangeOf(pair);
       const text = this.doc.sliceString(from, to);
-      const [leading, trailing] = [text.length - text.trimStart().length, text.length - text.trimEnd().length];
+      const leading = text.length - text.trimStart().length;
+      const trailing = text.length - text.trimEnd().length;
       if (trailing > 0) {
         if (this.cursor > to - trailing && this.cursor <= to) this.pendingStyles.push(style);
         this.move({ from: to - trailing, to }, pair.to);

@@ -26,7 +26,8 @@ export function runsInLines(state: EditorState, { from, to }: TextRange): MarkRu
 export function runAt(state: EditorState, position: number): MarkRun | undefined {
   for (let range = { from: position, to: position }; ;) {
     const marks = criticMarksBetween(parsedNoteOf(state), range);
-    const [first, last] = [marks[0], marks.at(-1)];
+    const first = marks[0];
+    const last = marks.at(-1);
     if (first === undefined || last === undefined) return undefined;
     if (first.from === range.from && last.to === range.to) return { ...range, marks };
     range = { from: first.from, to: last.to };

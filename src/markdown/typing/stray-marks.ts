@@ -63,7 +63,8 @@ function keepsPairs(pairs: readonly Pair[], { state, changes }: Transaction): bo
 /** Returns the positions of the symbols before the cursor that were plain text until now, nearest first. */
 function suspects(start: EditorState, { changes, doc, cursor }: Rewrite, pairs: readonly Pair[]): number[] {
   const { from, text } = doc.lineAt(cursor);
-  const [marks, back] = [pairs.flatMap(marksOf), changes.invertedDesc];
+  const marks = pairs.flatMap(marksOf);
+  const back = changes.invertedDesc;
   const isPlain = (at: number): boolean => {
     const before = back.mapPos(at, -1);
     const isNew = back.mapPos(at + 1, -1) === before;

@@ -78,7 +78,8 @@ export function suggestionHandlers({
       if (ifTextHash !== undefined) requireTextHash(text, ifTextHash);
       if (end > text.length || withoutCriticMarks(text.sliceString(start, end)) === '') throw invalidSuggestionError();
       const { from, to } = rangeToQuote(text.toString(), { from: start, to: end, insert });
-      const [thread, passage] = [newThread(), text.sliceString(from, to)];
+      const thread = newThread();
+      const passage = text.sliceString(from, to);
       const after = text.sliceString(from, start) + insert + text.sliceString(end, to);
       const words = writeRewording({ before: withoutCriticMarks(passage), after });
       if (readRewording({ text: words }) === null) throw invalidSuggestionError();
@@ -160,7 +161,8 @@ function nameOf({ thread, before, after }: Suggestion): string {
 
 function lineOf(suggestion: Suggestion, halves: readonly Suggestion[]): SuggestionLine {
   const { thread, before, after } = suggestion;
-  const [[first, ...later], [{ from, to }]] = [thread.comments, thread.places];
+  const [first, ...later] = thread.comments;
+  const [{ from, to }] = thread.places;
   const replies = later.map((reply) => ({ ...signatureOf(reply), text: reply.text }));
   return {
     suggestion: nameOf(suggestion),

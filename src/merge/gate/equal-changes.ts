@@ -34,7 +34,8 @@ export function equalWords({ places, result, words }: TouchedLines, { histories,
   const inOneLine = new WordCounts();
   for (const [a, b] of places.filter(isContested).map((place) => newPairs([place]))) inOneLine.add(a.within(b));
   const written = first.within(second).raiseTo(inOneLine.within(first)).raiseTo(inOneLine.within(second));
-  const [asLeft, asRight] = [new WordCounts(), new WordCounts()];
+  const asLeft = new WordCounts();
+  const asRight = new WordCounts();
   for (const [pair, count] of written.within(pairsIn(result.map(({ text }) => text)))) {
     const [left = '', right = ''] = pair.split(' ');
     asLeft.count(left, count);

@@ -41,7 +41,8 @@ export function mergeChecked(
 ): CheckedMerge {
   if (!needsRuleBasedMerge(theirs, own))
     return { note: mergeVersions(theirs, own, nextStamp), findings: [], isCorrected: false };
-  const [notes, stamp] = [orderSides(theirs, own), nextStamp()];
+  const notes = orderSides(theirs, own);
+  const stamp = nextStamp();
   const proposal = merger(notes, stamp);
 
   const plain = new PlainMerge(notes, stamp);

@@ -15,7 +15,8 @@ export class LineOrder {
   readonly #sidesDisagree: boolean;
 
   constructor(plain: PlainMerge) {
-    const [first, second] = [idsOf(plain.lines[0]), idsOf(plain.lines[1])];
+    const first = idsOf(plain.lines[0]);
+    const second = idsOf(plain.lines[1]);
     this.#plain = plain;
     this.#agreed = new Set(pairEqualKeys(first, second).flatMap(([i]) => first[i] ?? []));
     this.#sidesDisagree = this.#agreed.size < first.length + second.length - plain.aligned.size;

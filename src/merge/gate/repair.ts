@@ -48,7 +48,8 @@ export function repairMerge(
   sign: ConflictSigner,
 ): CorrectedLines | null {
   const findings: MergeFinding[] = [];
-  let [lines, touched] = [proposed, findTouchedLines(proposed, plain)];
+  let lines = proposed;
+  let touched = findTouchedLines(proposed, plain);
   const invented = inventedLines(touched, plain);
   if (invented.length > 0) {
     lines = withoutInventions(lines, new Set(invented), plain);

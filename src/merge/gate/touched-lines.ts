@@ -23,7 +23,8 @@ export interface TouchedLines {
 }
 
 export function findTouchedLines(result: readonly StampedLine[], plain: PlainMerge): TouchedScopes {
-  const [ofMerge, keptAsItWas] = [new Set<LineId>(), new Set<LineId>()];
+  const ofMerge = new Set<LineId>();
+  const keptAsItWas = new Set<LineId>();
   for (const { id, stamp } of result) (sameStamp(stamp, plain.stamp) ? ofMerge : keptAsItWas).add(id);
   const touched = new Map<LineId, AlignedLine>();
   for (const [id, aligned] of plain.aligned) {

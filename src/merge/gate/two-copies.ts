@@ -91,7 +91,8 @@ function lastCopies(missing: WordCounts, { places }: TouchedLines, { lines }: Pl
 /** Returns the line, or the sentences of a paragraph, that a side has deleted without any other change of that line. */
 function deletedSentences(place: LinePlace, side: Side): string {
   if (isTouchedBy(place, otherSide(side)) || place.base === null) return '';
-  const [before, after] = [sentencesOf(place.base), sentencesOf(textOn(place, side))];
+  const before = sentencesOf(place.base);
+  const after = sentencesOf(textOn(place, side));
   const kept = new Set(after);
   const deleted = before.filter((sentence) => !kept.has(sentence));
   const isPlainDeletion =

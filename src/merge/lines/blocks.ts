@@ -21,7 +21,8 @@ export function continuesList(line: string): boolean {
 export function blockEnds(lines: readonly string[]): Set<number> {
   const parents = parentsOf(lines);
   const ends = new Set<number>();
-  let [end, sectionLevel] = [0, Infinity];
+  let end = 0;
+  let sectionLevel = Infinity;
   for (const [i, line] of lines.entries()) {
     if (isBlank(line)) continue;
     const above = lines[i - 1] ?? '';

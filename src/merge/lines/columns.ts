@@ -97,7 +97,8 @@ function tablesOf(order: readonly LinePlace[], side: Side): Map<LinePlace, LineP
 
 /** Identifies each column by its name, then by its cells, and finally by its position if the column count is unchanged. */
 function columnsOf(head: LinePlace, rows: readonly LinePlace[], side: Side): Column[] {
-  const [old, names] = [cellTextsOf(head.base ?? ''), cellTextsOf(head.lines[side]?.text ?? '')];
+  const old = cellTextsOf(head.base ?? '');
+  const names = cellTextsOf(head.lines[side]?.text ?? '');
   const samples = rows
     .filter((row) => row !== head && row.base !== null && row.lines[side] !== null && !isDelimiterRow(row.base))
     .slice(0, sampledRows)

@@ -31,13 +31,15 @@ export function preserveAuthorOrder(alignment: AlignedLines): void {
 /** Returns the minimal slices of `order` in which common lines were reordered, each with the new lines below it. */
 function crossings(order: readonly LinePlace[], numbers: LineNumbers): LinePlace[][] {
   const parts: LinePlace[][] = [];
-  let [count, highest] = [0, -1];
+  let count = 0;
+  let highest = -1;
   for (const place of order) {
     const number = numbers.get(place);
     if (number !== undefined) {
       const isPartComplete = highest === count - 1;
       if (isPartComplete) parts.push([]);
-      [count, highest] = [count + 1, Math.max(highest, number)];
+      count = count + 1;
+      highest = Math.max(highest, number);
     }
     parts.at(-1)?.push(place);
   }

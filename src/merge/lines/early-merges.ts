@@ -48,7 +48,8 @@ export function undoEarlyMerges(alignment: AlignedLines, budget: DiffBudget): vo
     const droppedByMerge = Map.groupBy(alignment.notes[side].earlier.filter(isDropped), ({ until }) => stampKey(until));
     const outlived = outlivedDeletions(order, side);
     for (const [i, place] of order.entries()) {
-      const [line, other] = [place.lines[side], otherSide(side)];
+      const line = place.lines[side];
+      const other = otherSide(side);
       // A line that the other side lacks may merely have moved, and undoing would restore words that this side's merge
       // removed.
       const hasOtherMovedOn = place.lines[other] !== null && place.isChanged[other];
@@ -87,7 +88,8 @@ function replacedByMerge({ id, stamp }: StampedLine, side: Side, histories: Line
 
 /** Returns true if the merge has also written a neighbouring line that the other side lacks. That line may hold part of the result. */
 function isPartOfSplit(order: readonly LinePlace[], index: number, side: Side, inputs: MergeInputs): boolean {
-  const [line, added] = [order[index]?.lines[side], addedIdsOf(inputs)];
+  const line = order[index]?.lines[side];
+  const added = addedIdsOf(inputs);
   return [order[index - 1], order[index + 1]].some((place) => {
     const neighbour = place?.owner === side && !added.includes(place.id) ? place.lines[side] : null;
     return line && neighbour && sameStamp(neighbour.stamp, line.stamp);
@@ -103,7 +105,8 @@ function outlivedDeletions(order: readonly LinePlace[], side: Side): FormerLine[
 
 /** Whether the line contains most of the words of a different, former line. */
 function isJoined(line: StampedLine, former: readonly FormerLine[], inputs: MergeInputs): boolean {
-  const [words, ownIds] = [WordBag.of(line.text), [line.id, ...addedIdsOf(inputs)]];
+  const words = WordBag.of(line.text);
+  const ownIds = [line.id, ...addedIdsOf(inputs)];
   return former.some(({ id, text }) => {
     const part = WordBag.of(text);
     return !ownIds.includes(id) && part.size > 0 && 3 * part.shared(words) >= 2 * part.size;
@@ -126,7 +129,8 @@ function undoMerge(
   { histories }: AlignedLines,
   budget: DiffBudget,
 ): void {
-  const [[lastReceived], finished] = [inputs.received, place.lines[otherSide(side)]];
+  const [lastReceived] = inputs.received;
+  const finished = place.lines[otherSide(side)];
   if (lastReceived === undefined || finished === null) return;
   const addedIds = addedIdsOf(inputs);
   const added = addedIds.flatMap((id) => byId.get(id) ?? []);
@@ -188,7 +192,8 @@ function restoreEqualLine(
   dropped: readonly EarlierLine[],
   { histories, stamp }: AlignedLines,
 ): void {
-  const [line, other] = [place.lines[side], place.lines[otherSide(side)]];
+  const line = place.lines[side];
+  const other = place.lines[otherSide(side)];
   if (line === null || other === null || other.text === line.text) return;
   const [kept] = replacedByMerge(line, side, histories);
   const twin = dropped.find((each) => each.text === line.text && !histories.isCommon(each.stamp));

@@ -16,7 +16,9 @@ import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
 /** Drops `side`'s line in `twin` as a duplicate of `kept`. */
 export function dropDuplicate(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, addsNotice = true): void {
-  const [keptLine, dropped, remaining] = [kept.lines[otherSide(side)], twin.lines[side], twin.lines[otherSide(side)]];
+  const keptLine = kept.lines[otherSide(side)];
+  const dropped = twin.lines[side];
+  const remaining = twin.lines[otherSide(side)];
   const isOneEdit = keptLine !== null && dropped !== null && sameEdit(keptLine.edit, dropped.edit);
   if (addsNotice && !isOneEdit && hasBodyText(resultText(kept))) kept.finding ??= 'warning';
   // Another merge may keep the twin instead. The new stamp protects the kept line from that deletion.

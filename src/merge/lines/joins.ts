@@ -70,7 +70,8 @@ function holderOf(
   side: Side,
   budget: DiffBudget,
 ): LinePlace | undefined {
-  const [body, words] = [bodyOf(old), WordBag.of(old)];
+  const body = bodyOf(old);
+  const words = WordBag.of(old);
   if (words.size < fewestWords || isRow(old) || mayHaveCriticMarks(old)) return undefined;
   const [holder, ...more] = candidates.filter((place) => {
     if (place.result.length !== 1 || !budget.spend(textOn(place, side).length)) return false;
@@ -102,7 +103,9 @@ function isJoinedTo(holder: LinePlace, old: string, side: Side): boolean {
  */
 function carryChange(place: LinePlace, holder: LinePlace, context: Context): void {
   const { stamp, budget } = context;
-  const [[changed], [target], base] = [place.result, holder.result, place.base ?? ''];
+  const [changed] = place.result;
+  const [target] = holder.result;
+  const base = place.base ?? '';
   if (changed === undefined || target === undefined) return;
   // A tick stays with its own task, and a line that keeps none of its words is a different line.
   const hasOtherBox = splitMarker(changed.text).marker[2] !== splitMarker(base).marker[2];

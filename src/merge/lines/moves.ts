@@ -74,7 +74,8 @@ function moveOfOneSide(
   histories: LineHistories,
 ): Move | null {
   if (to === undefined) return null;
-  const [base, changed] = [from.base ?? '', textOn(from, otherSide(mover))];
+  const base = from.base ?? '';
+  const changed = textOn(from, otherSide(mover));
   const move = { old: from, from, to, mover, base, needsWarning: false };
   if (!from.isChanged[otherSide(mover)]) return move;
   // If the other side replaced `- milk` with `- beer`, that must not overwrite a newly written `- milk`.
@@ -94,7 +95,8 @@ function moveOfOneSide(
 
 /** Returns true if the mover has deleted the old parent of a line, and has written its new parent. */
 function hasReplacedParent(from: LinePlace, to: LinePlace, mover: Side, parents: PerSide<Parents>): boolean {
-  const [before, after] = [parents[otherSide(mover)].get(from), parents[mover].get(to)];
+  const before = parents[otherSide(mover)].get(from);
+  const after = parents[mover].get(to);
   return before?.lines[mover] === null && after !== undefined && newLine(after, mover) !== null;
 }
 
@@ -148,7 +150,8 @@ function applyMoves(moves: readonly Move[], { orders, oldOrder, stamp }: Aligned
   const newPlaces = mapSides(() => new Map<LinePlace, LinePlace>());
   for (const { from, to, mover, base, needsWarning } of moves) {
     const side = otherSide(mover);
-    const [carried, leftBehind] = [from.lines[side], from.lines[mover]];
+    const carried = from.lines[side];
+    const leftBehind = from.lines[mover];
     if (carried === null) continue;
     to.lines[side] = { ...carried, id: to.id };
     to.isChanged[side] = from.isChanged[side];
@@ -158,7 +161,9 @@ function applyMoves(moves: readonly Move[], { orders, oldOrder, stamp }: Aligned
     vacate(from);
     if (leftBehind !== null) {
       // The line that the mover emptied or overwrote now counts as a new line on that side.
-      [from.lines[mover], from.isChanged[mover], from.base] = [leftBehind, true, null];
+      from.lines[mover] = leftBehind;
+      from.isChanged[mover] = true;
+      from.base = null;
       from.result = [{ ...leftBehind, stamp }];
     }
     newPlaces[side].set(from, to);

@@ -33,7 +33,8 @@ export function gapsIn(places: readonly LinePlace[]): Gap[] {
   for (const place of places) {
     if (place.owner === null) {
       gaps.push({ above, lines, below: place });
-      [above, lines] = [place, []];
+      above = place;
+      lines = [];
     } else if (place.result.length > 0 || place.appended.length > 0) lines.push(place);
   }
   return [...gaps, { above, lines, below: undefined }];
@@ -69,7 +70,8 @@ function leadersOn(
   let blanks: LinePlace[] = [];
   let isInQuote = false;
   for (const place of order) {
-    const [text, isNew] = [textOn(place, side), newLine(place, side) !== null];
+    const text = textOn(place, side);
+    const isNew = newLine(place, side) !== null;
     const belongsToQuote: boolean = isConflictHeading(text) || (isInQuote && (text === '' || text.startsWith('>')));
     isInQuote = belongsToQuote && text !== '';
     if (isBlank(text) && !belongsToQuote) {
@@ -106,7 +108,8 @@ function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: KeepBothPredicate): Line
     !areForms && isOneNewLine(a) && isOneNewLine(b) && resultText(a) === resultText(b) && !areTwoAmounts(a, b);
   const start = takeEqualStart(longer, shorter, areOneLine, stamp);
   const attached = runs.map((run) => attachedLines(gap, run));
-  const [ofAbove, ofBelow] = [attached.flatMap(({ above }) => above), attached.flatMap(({ below }) => below)];
+  const ofAbove = attached.flatMap(({ above }) => above);
+  const ofBelow = attached.flatMap(({ below }) => below);
   const items = [takeItems(longer), takeItems(shorter)] as const;
   keepEqualItemsOnce(items, areOneLine, stamp);
   const remaining = runs.sort((a, b) => rankOf(a, gap) - rankOf(b, gap) || leaningOf(a, gap) - leaningOf(b, gap));
@@ -146,7 +149,8 @@ function takeQuotes(run: Run): LinePlace[] {
 /** Removes the common prefix of new lines from both runs, and returns one copy of it, with a single notice. */
 function takeEqualStart(first: Run, second: Run, areOneLine: TwinTest, stamp: Stamp): LinePlace[] {
   const count = equalStartLength(first, second, areOneLine);
-  const [kept, twins] = [first.splice(0, count), second.splice(0, count)];
+  const kept = first.splice(0, count);
+  const twins = second.splice(0, count);
   const firstWithWords = kept.find((place) => hasBodyText(resultText(place)));
   for (const [i, place] of kept.entries()) {
     const twin = twins[i];

@@ -89,7 +89,8 @@ function resolvedConflicts({ oldOrder }: AlignedLines): ResolvedConflict[] {
 /** Returns the lines that a side has where the conflict was, up to any further quoted version. */
 function regionOn(side: Side, { from, to }: ResolvedConflict, { oldOrder, orders }: AlignedLines): LinePlace[] {
   const isPresent = ({ lines }: LinePlace): boolean => lines[side] !== null;
-  const [above, below] = [oldOrder.slice(0, from).findLast(isPresent), oldOrder.slice(to).find(isPresent)];
+  const above = oldOrder.slice(0, from).findLast(isPresent);
+  const below = oldOrder.slice(to).find(isPresent);
   const rest = orders[side].slice(above === undefined ? 0 : orders[side].indexOf(above) + 1);
   const end = rest.findIndex((place) => place === below || isConflictHeading(textOn(place, side)));
   return end === -1 ? rest : rest.slice(0, end);
@@ -101,7 +102,8 @@ function chosenVersions(
   side: Side,
   conflict: ResolvedConflict,
 ): Record<'first' | 'second', readonly LinePlace[]> {
-  const [first, second] = [bestMatch(region, side, conflict.first), bestMatch(region, side, conflict.second)];
+  const first = bestMatch(region, side, conflict.first);
+  const second = bestMatch(region, side, conflict.second);
   const overlap = first.places.some((place) => second.places.includes(place));
   if (first.score === identical && second.score === identical && !overlap)
     return { first: first.places, second: second.places };

@@ -66,7 +66,8 @@ function blocksOf(order: readonly LinePlace[], side: Side): Block[] {
     const firstId = lines[0]?.edit ?? 0;
     const isFromBlock = (place: LinePlace | undefined): boolean =>
       place !== undefined && place.id >= firstId && place.id < firstId + order.length;
-    let [from, to] = [lines[0]?.index ?? 0, (lines.at(-1)?.index ?? 0) + 1];
+    let from = lines[0]?.index ?? 0;
+    let to = (lines.at(-1)?.index ?? 0) + 1;
     while (isFromBlock(order[from - 1])) from -= 1;
     while (isFromBlock(order[to])) to += 1;
     return [order.slice(from, to).filter(isWritten)];
@@ -81,15 +82,18 @@ function twinsIn(blocks: PerSide<Block>, parents: PerSide<Parents>): Twins[] {
   const equal = pairEqualKeys(texts[0], texts[1]);
   const twins: Twins[] = [];
   const pair = (i: number, j: number): void => {
-    const [a, b] = [lines[0][i], lines[1][j]];
+    const a = lines[0][i];
+    const b = lines[1][j];
     if (a !== undefined && b !== undefined && (texts[0][i] === texts[1][j] || sideThatTypedOn([a, b]) !== null))
       twins.push([a, b]);
   };
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   for (const [nextI, nextJ] of [...equal, [lines[0].length, lines[1].length] as const]) {
     while (i < nextI && j < nextJ) pair(i++, j++);
     pair(nextI, nextJ);
-    [i, j] = [nextI + 1, nextJ + 1];
+    i = nextI + 1;
+    j = nextJ + 1;
   }
   const partners = new Map(twins);
   const haveTwinParents = ([a, b]: Twins): boolean => {
@@ -107,10 +111,8 @@ function sideThatTypedOn(twins: Twins): Side | null {
   });
   if (pasted[0] === pasted[1]) return null;
   const side = pasted[0] ? 1 : 0;
-  const [own, other] = [
-    WordBag.of(textOn(twins[side], side)),
-    WordBag.of(textOn(twins[otherSide(side)], otherSide(side))),
-  ];
+  const own = WordBag.of(textOn(twins[side], side));
+  const other = WordBag.of(textOn(twins[otherSide(side)], otherSide(side)));
   return own.shared(other) === other.size ? side : null;
 }
 
@@ -185,7 +187,8 @@ function unite(blocks: PerSide<Block>, twins: readonly Twins[], alignment: Align
 
   for (const place of blocks[keeper]) place.result = place.result.map((line) => ({ ...line, stamp }));
   for (const each of twins) {
-    const [kept, twin] = [each[keeper], each[loser]];
+    const kept = each[keeper];
+    const twin = each[loser];
     if (kept === twin) continue;
     const typedOn = sideThatTypedOn(each) === loser ? twin.lines[loser] : null;
     if (typedOn !== null) kept.result = [{ ...typedOn, id: kept.id, stamp }];

@@ -46,7 +46,8 @@ export function attachedLines(edges: GapEdges, run: readonly LinePlace[]): Recor
 /** Returns the indexes in one side's `run` of the last part of the line above, and the first part of the line below, or -1. */
 export function splitParts({ above, below }: GapEdges, run: readonly LinePlace[]): Record<'last' | 'first', number> {
   const texts = run.map((place) => resultText(place).trim());
-  const [ofAbove, ofBelow] = [changesOf(above, run), changesOf(below, run)];
+  const ofAbove = changesOf(above, run);
+  const ofBelow = changesOf(below, run);
   const last = Math.max(-1, ...ofAbove.map((change) => endIn(texts, change)));
   const starts = ofBelow.map((change) => startIn(texts, change)).filter((index) => index >= 0);
   return { last, first: starts.length === 0 ? -1 : Math.min(...starts) };

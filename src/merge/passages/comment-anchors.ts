@@ -32,7 +32,8 @@ export interface MappedComment extends UnsignedComment {
 export function unsignedCommentsIn(note: CommentFreeText): UnsignedComment[] {
   const places = threadsOf(note.marks).threads.flatMap((thread) => thread.places);
   return places.flatMap((place) => {
-    const [from, to] = [note.positionOf(place.from), note.positionOf(place.to)];
+    const from = note.positionOf(place.from);
+    const to = note.positionOf(place.to);
     const marks = place.tail.filter(({ type, source }) => type === 'comment' && readComment(source).signature === null);
     return marks.map((mark) => ({ mark, text: note.text, from, to }));
   });
@@ -45,7 +46,8 @@ export function mapBothWays(
   budget: DiffBudget,
 ): [MappedComment[], MappedComment[]] {
   if (first[0] === undefined || second[0] === undefined) return [[], []];
-  const [before, after] = [first[0].text, second[0].text];
+  const before = first[0].text;
+  const after = second[0].text;
   const tokens = tokensOf(before);
   const changes = ChangeSet.of(
     splicesOfWordChanges(tokens, smallestChanges(tokens, tokensOf(after), budget)),
@@ -69,7 +71,8 @@ export function passageOf(comment: UnsignedComment): string {
 }
 
 export function contextOf(comment: UnsignedComment): [before: string, after: string] {
-  const [{ text, to }, start] = [comment, startOf(comment)];
+  const { text, to } = comment;
+  const start = startOf(comment);
   return [text.slice(Math.max(0, start - contextLength), start), text.slice(to, to + contextLength)];
 }
 
@@ -83,7 +86,8 @@ export function sharedContext(a: UnsignedComment, b: UnsignedComment): [before: 
 
 /** Returns the comment as it would be on each occurrence of `words` outside its own passage. */
 export function otherOccurrences(words: string, comment: UnsignedComment): UnsignedComment[] {
-  const [{ text }, start] = [comment, startOf(comment)];
+  const { text } = comment;
+  const start = startOf(comment);
   const found: UnsignedComment[] = [];
   if (words === '') return found;
   for (let from = text.indexOf(words); from !== -1; from = text.indexOf(words, from + words.length)) {

@@ -33,7 +33,8 @@ export function reinsertComments(
   texts: PerSide<string>,
   budget: DiffBudget,
 ): MergedText {
-  const [bareBase, bare] = [new CommentFreeText(base ?? ''), mapSides((side) => new CommentFreeText(texts[side]))];
+  const bareBase = new CommentFreeText(base ?? '');
+  const bare = mapSides((side) => new CommentFreeText(texts[side]));
   const unsignedNames = nameUnsignedComments(bareBase, bare, budget);
   const oldMarks = placedMarks(bareBase, unsignedNames);
   const old = new Set(oldMarks.map(({ id }) => id));

@@ -100,7 +100,8 @@ export class Paragraphs {
 
   /** Small changes confined to their own lines don't need a paragraph-level merge. */
   #isContested(old: Paragraph, index: number): boolean {
-    const [place, neighbours] = [old[index], [old[index - 1], old[index + 1]].filter((each) => each !== undefined)];
+    const place = old[index];
+    const neighbours = [old[index - 1], old[index + 1]].filter((each) => each !== undefined);
     if (place === undefined) return false;
     return sides.some((side) => {
       const other = otherSide(side);
@@ -175,7 +176,8 @@ class ParagraphIndex {
 
   /** Returns the lines directly above and below within the paragraph. */
   neighboursOf(place: LinePlace): LinePlace[] {
-    const [position, paragraph] = [this.#positions.get(place) ?? 0, this.#byPlace.get(place)];
+    const position = this.#positions.get(place) ?? 0;
+    const paragraph = this.#byPlace.get(place);
     const around = [this.#order[position - 1], this.#order[position + 1]].filter((each) => each !== undefined);
     return paragraph === undefined ? [] : around.filter((each) => this.#byPlace.get(each) === paragraph);
   }

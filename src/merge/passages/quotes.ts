@@ -56,7 +56,8 @@ export function withoutRepeatedQuotes(
   stamp: Stamp,
   histories: LineHistories,
 ): readonly StampedLine[] {
-  const [dropped, chosen] = [new Set<StampedLine>(), new Set<StampedLine>()];
+  const dropped = new Set<StampedLine>();
+  const chosen = new Set<StampedLine>();
   for (const siblings of siblingQuotes(lines)) {
     if (siblings.every(({ all }) => all.every((line) => histories.isCommon(line.stamp)))) continue;
     const seen = new Map<string, readonly StampedLine[]>();

@@ -27,7 +27,8 @@ type Risk = 'two-entries' | 'two-versions' | 'warning' | null;
 
 /** Assesses the risk of applying the other side's change to a line that `side` has reworded. */
 function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
-  const [own, other] = [texts[side], texts[otherSide(side)]];
+  const own = texts[side];
+  const other = texts[otherSide(side)];
   const words = [wordsIn(base), wordsIn(own)] as const;
   if (words[0].join(' ') === words[1].join(' ')) return null;
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
@@ -45,7 +46,9 @@ function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
  * before that is just a row counter.
  */
 function riskInRow(base: string, texts: PerSide<string>, side: Side): Risk {
-  const [old, own, other] = [cellTextsOf(base), cellTextsOf(texts[side]), cellTextsOf(texts[otherSide(side)])];
+  const old = cellTextsOf(base);
+  const own = cellTextsOf(texts[side]);
+  const other = cellTextsOf(texts[otherSide(side)]);
   const nameAt = Math.max(
     0,
     old.findIndex((cell) => /\p{L}/u.test(cell)),

@@ -77,9 +77,11 @@ function settle(passage: Passage, context: Context): void {
   const newest = mapSides((side) => lastChanged(lines[side]));
   const merged = mergePassage(passage, context.tableHeads.has(host), context.budget);
   const first = leadingSide(newest);
-  const [kept, other] = [newest[first], newest[otherSide(first)]];
+  const kept = newest[first];
+  const other = newest[otherSide(first)];
   if (kept === undefined || other === undefined) return;
-  const [texts, otherTexts] = [merged.versions[first].split('\n'), merged.versions[otherSide(first)].split('\n')];
+  const texts = merged.versions[first].split('\n');
+  const otherTexts = merged.versions[otherSide(first)].split('\n');
 
   const authors = editsByText([...lines[otherSide(first)], ...lines[first]]);
   let nextId = firstAddedId(other) + texts.length;
@@ -105,7 +107,8 @@ function settle(passage: Passage, context: Context): void {
     result.push(...otherTexts.map((text) => ({ ...added(text), edit: authors.get(text) ?? other.edit })));
 
   for (const place of passage.places) if (place !== host) vacate(place);
-  [host.lines[first], host.lines[otherSide(first)]] = [kept, other];
+  host.lines[first] = kept;
+  host.lines[otherSide(first)] = other;
   host.result = result;
   if (isChoice) host.finding = 'two-versions';
   else if (merged.needsReading) host.finding = 'warning';
@@ -166,7 +169,8 @@ function withQuotes(
     return lines.flatMap((line, i) => (line.text === others[i] ? [line] : [line, ...quote(others.slice(i, i + 1), 1)]));
   // Leave at least one line of each version between the common prefix and suffix.
   const most = Math.min(lines.length, others.length) - 1;
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < most && lines[start]?.text === others[start]) start += 1;
   while (start + end < most && lines.at(-1 - end)?.text === others.at(-1 - end)) end += 1;
   while (areParagraphs && start > 0 && others[start - 1] !== '') start -= 1;

@@ -37,7 +37,8 @@ export function nameUnsignedComments(
   sides: PerSide<CommentFreeText>,
   budget: DiffBudget,
 ): Map<CriticMark, string> {
-  const [inBase, inSides] = [unsignedCommentsIn(base), mapSides((side) => unsignedCommentsIn(sides[side]))];
+  const inBase = unsignedCommentsIn(base);
+  const inSides = mapSides((side) => unsignedCommentsIn(sides[side]));
   const paired = inSides.flatMap((inSide) =>
     pairUp(inBase, inSide, [isUnchanged, isMoved, isReworded, isMovedAndReworded], budget),
   );

@@ -103,9 +103,11 @@ export class WordFlows {
   }
 
   #gaveWords(from: LinePlace, to: LinePlace, side: Side): boolean {
-    const [{ lost }, { gained }] = [this.#flowOf(from, side), this.#flowOf(to, side)];
+    const { lost } = this.#flowOf(from, side);
+    const { gained } = this.#flowOf(to, side);
     const smaller = Math.min(lost.size, gained.size);
-    const [isDeleted, isNew] = [from.lines[side] === null, to.base === null];
+    const isDeleted = from.lines[side] === null;
+    const isNew = to.base === null;
     if (smaller === 0 || !this.#budget.spend(smaller)) return false;
     const shared = lost.shared(gained);
     if (isDeleted && from.lines[otherSide(side)] === null) return this.#wasJoined(from, to, side);
@@ -131,8 +133,10 @@ export class WordFlows {
    * sentences indicates a join.
    */
   #isLiteral(from: LinePlace, to: LinePlace, side: Side): boolean {
-    const [old, text] = [sentencesOf(from.base ?? ''), sentencesOf(textOn(to, side))];
-    const [whole, part] = [old.join(''), text.join('')];
+    const old = sentencesOf(from.base ?? '');
+    const text = sentencesOf(textOn(to, side));
+    const whole = old.join('');
+    const part = text.join('');
     if (part.length < whole.length && whole.includes(part)) return true;
     return to.base !== null && old.every((sentence) => text.includes(sentence));
   }
@@ -151,7 +155,8 @@ export class WordFlows {
 
   #flowOf(place: LinePlace, side: Side): Flow {
     return this.#flows[side].getOrInsertComputed(place, () => {
-      const [before, after] = [WordBag.of(place.base ?? ''), WordBag.of(textOn(place, side))];
+      const before = WordBag.of(place.base ?? '');
+      const after = WordBag.of(textOn(place, side));
       return { lost: before.without(after), gained: after.without(before) };
     });
   }

@@ -199,7 +199,8 @@ function unansweredEdit(
   histories: LineHistories,
 ): { readonly side: Side; readonly line: StampedLine; readonly hasArrived: boolean } | null {
   for (const side of sides) {
-    const [own, other] = [lines[side], lines[otherSide(side)]];
+    const own = lines[side];
+    const other = lines[otherSide(side)];
     const line = own === null ? undefined : histories.unansweredText(own, side, base);
     if (line === undefined || other === null) continue;
     const hasArrived = base === undefined || (line.edit !== null && histories.hasTraceOf(line.edit, otherSide(side)));

@@ -123,7 +123,8 @@ export class LineHistories {
    * spurious conflict.
    */
   replacedInLog(side: Side): EarlierLine[] {
-    const [note, { earlier }] = [this.#notes[side], this.#notes[otherSide(side)]];
+    const note = this.#notes[side];
+    const { earlier } = this.#notes[otherSide(side)];
     const logSteps = [...note.vector].filter(([writer]) => isLogWriter(writer));
     if (earlier.length === 0 || logSteps.length === 0) return [];
     const until = newestStamp(new Map(logSteps));
@@ -189,7 +190,8 @@ export class LineHistories {
  * contains the other's last text.
  */
 function newest([first, second]: PerSide<readonly EarlierLine[]>): EarlierLine | undefined {
-  const [a, b] = [first.at(-1), second.at(-1)];
+  const a = first.at(-1);
+  const b = second.at(-1);
   if (a === undefined || b === undefined) return a ?? b;
   if (first.some(({ stamp }) => sameStamp(stamp, b.stamp))) return a;
   if (second.some(({ stamp }) => sameStamp(stamp, a.stamp))) return b;

@@ -150,7 +150,8 @@ export function haveSameParent(places: PerSide<LinePlace>, parents: PerSide<Pare
 /** Whether the line is in fenced or indented code on either side. */
 export function isPlaceInCode(place: LinePlace, parents: PerSide<Parents>): boolean {
   return sides.some((side) => {
-    const [text, parent] = [textOn(place, side), parents[side].get(place)];
+    const text = textOn(place, side);
+    const parent = parents[side].get(place);
     const parentText = parent === undefined ? '' : textOn(parent, side);
     if (isFence(parentText)) return !isFence(text);
     return /^(?: {4}|\t)/.test(text) && !isListItem(text) && !isListItem(parentText);

@@ -81,7 +81,8 @@ function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories:
   const runs: MergedRun[] = [];
   for (const [i, line] of lines.entries()) {
     if (!byMerge.has(stampKey(line.stamp))) continue;
-    const [above, own] = [lines[i - 1], inputsAt(line, line.stamp)];
+    const above = lines[i - 1];
+    const own = inputsAt(line, line.stamp);
     let run = runs.at(-1);
     // A line with an input from each side was merged independently of its neighbours, so it starts a new run.
     if (run === undefined || run.lines.at(-1) !== above || own.length > 1) runs.push((run = { lines: [], inputs: [] }));

@@ -90,7 +90,9 @@ function settleProperty(
   const isWhole = isOneProperty(merged, property) && standTogether(places, alignment);
   const newest = mapSides((side) => lastChanged(versions[side].lines));
   const first = leadingSide(newest);
-  const [kept, other, host] = [versions[first], newest[otherSide(first)], places[0]];
+  const kept = versions[first];
+  const other = newest[otherSide(first)];
+  const host = places[0];
   if (other === undefined || host === undefined) return;
 
   if (versions.every(isTagProperty) && texts.every(isPlainTagList)) {

@@ -48,7 +48,8 @@ export function editsBetween(before: TaggedLine, after: TaggedLine, remaining: T
   if (gained.length < lost.length)
     lost.sort((a, b) => Number(levels.has(lastLevel(b))) - Number(levels.has(lastLevel(a))));
   return [...lost, ...removed].map((tag, i): TagEdit => {
-    const [from, to] = [tag.split('/'), gained[i]?.split('/')];
+    const from = tag.split('/');
+    const to = gained[i]?.split('/');
     if (to === undefined) return { type: 'remove', tag };
     const isParentGone = (): boolean => !remaining.has(tagKey(from.slice(0, -1).join('/')));
     while (from.length > 1 && to.length > 1 && from.at(-1) === to.at(-1) && isParentGone()) {
@@ -86,7 +87,8 @@ export function countAsWord(tag: string, text: string): number {
 
 /** Includes tags that merely occur more often, as when `#a and #b` becomes `#b and #b`. */
 function gainedTags(before: TaggedLine, after: TaggedLine): string[] {
-  const [old, present] = [Map.groupBy(before.tags, String), Map.groupBy(after.tags, String)];
+  const old = Map.groupBy(before.tags, String);
+  const present = Map.groupBy(after.tags, String);
   return [...present].flatMap(([tag, { length }]) => (length > (old.get(tag)?.length ?? 0) ? tag : []));
 }
 

@@ -18,7 +18,9 @@ const moreThanTags = /(?:^|\s)#\s|\[\[|[{|>]/;
 export const isPlainTagList = (property: string): boolean => !moreThanTags.test(property);
 
 export function mergedTags(base: string, texts: PerSide<string>): TagItems {
-  const [old, first, second] = [new Map(itemsOf(base)), new Map(itemsOf(texts[0])), new Map(itemsOf(texts[1]))];
+  const old = new Map(itemsOf(base));
+  const first = new Map(itemsOf(texts[0]));
+  const second = new Map(itemsOf(texts[1]));
   return new Map([...first, ...second].filter(([key]) => !old.has(key) || (first.has(key) && second.has(key))));
 }
 

@@ -57,7 +57,9 @@ export function setAsideTagEdits(alignment: AlignedLines): TagChanges {
   for (const place of touched) {
     const isContested = sides.every((side) => isTouchedBy(place, side));
     for (const side of sides) {
-      const [line, before, after] = [place.lines[side], old.get(place), present[side].get(place)];
+      const line = place.lines[side];
+      const before = old.get(place);
+      const after = present[side].get(place);
       if (!line || !before || !after || !place.isChanged[side]) continue;
       if (!isMechanical(line.edit) || !differOnlyInTags(before, after)) continue;
       const edits = editsBetween(before, after, counts[side]);
@@ -110,7 +112,8 @@ function flagTag({ places, notes, histories }: AlignedLines, tag: string): void 
 
 /** Resets a side to the base, as if it hadn't changed the line. */
 function setAside(place: LinePlace, side: Side, stamp: Stamp): void {
-  const [line, other] = [place.lines[side], place.lines[otherSide(side)]];
+  const line = place.lines[side];
+  const other = place.lines[otherSide(side)];
   place.lines[side] = line && { ...line, text: place.base ?? '' };
   place.isChanged[side] = false;
   place.result = other === null ? [] : [place.isChanged[otherSide(side)] ? other : { ...other, stamp }];

@@ -41,7 +41,8 @@ export function areHarmless(
   const changes = mapSides((side) => rewordingsOf(base, texts[side], budget));
   if (changes.every((ofSide) => ofSide.length > 0 && ofSide.every(isItem))) return true;
   return sides.some((side) => {
-    const [own, other] = [changes[side], changes[otherSide(side)]];
+    const own = changes[side];
+    const other = changes[otherSide(side)];
     const hasOtherMarker = splitMarker(texts[side]).marker.join('') !== splitMarker(base).marker.join('');
     if (own.length > 0 && own.every(isCorrection) && !hasOtherMarker) return true;
     const addsDetail = other.length > 0 && other.every((each) => each.removed === '' && each.isAtEnd && !isItem(each));
@@ -72,12 +73,15 @@ function isItem({ removed, added }: Rewording): boolean {
  * “now” and “not”, “hire” and “fire”, “Meier” and “Meyer”, or “Eric” and “Erica”.
  */
 function isCorrection({ removed, added }: Rewording): boolean {
-  const [[before, ...moreBefore], [after, ...moreAfter]] = [wordsOf(removed), wordsOf(added)];
+  const [before, ...moreBefore] = wordsOf(removed);
+  const [after, ...moreAfter] = wordsOf(added);
   if (before === undefined || after === undefined || moreBefore.length + moreAfter.length > 0) return false;
   if (!/^\p{LC}+$/u.test(before + after)) return false;
-  const [a, b] = [before.toLowerCase(), after.toLowerCase()];
+  const a = before.toLowerCase();
+  const b = after.toLowerCase();
   const { start, end } = commonTextEnds(a, b);
-  const [lost, gained] = [a.slice(start, a.length - end), b.slice(start, b.length - end)];
+  const lost = a.slice(start, a.length - end);
+  const gained = b.slice(start, b.length - end);
   if (a === b || (lost.length === 2 && gained === `${lost.charAt(1)}${lost.charAt(0)}`)) return true;
   if (lost.length > 1 || gained.length > 1 || start === 0) return false;
   const mayBeName = before !== a;

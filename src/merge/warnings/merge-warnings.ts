@@ -27,7 +27,8 @@ export function collectMergeWarnings(
   const texts = mapSides((side) => alignment.notes[side].text);
   const repetitions = [...repetitionsIn(merged.text, texts), ...linesWithSurplusWords(alignment, merged, budget)];
   if (flagged.length + repetitions.length === 0) return [];
-  const [judge, ranges] = [new MergeWarningFilter(alignment, budget), new MergeWarningRanges(alignment, merged)];
+  const judge = new MergeWarningFilter(alignment, budget);
+  const ranges = new MergeWarningRanges(alignment, merged);
   const chosen: MergeWarningRange[] = [];
   const add = (range: MergeWarningRange | null): void => {
     if (range === null || range.from === range.to || chosen.some((each) => overlap(each, range))) return;
@@ -57,7 +58,8 @@ export function warningsForRange(
   merged: StampedNote,
 ): DraftWarning[] {
   const sides = mapSides((side) => {
-    const [edit, text] = [edits[side], texts[side]];
+    const edit = edits[side];
+    const text = texts[side];
     return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
   });
   const text = merged.text.sliceString(from, to);

@@ -16,7 +16,8 @@ type Readings = readonly (readonly NoteStatement[])[];
 /** The cost of reading one character, in comparisons. */
 const costPerCharacter = 20;
 /** A statement is compared only with the first few that have one of its rarest words. */
-const [rareWords, maxCandidates] = [4, 16];
+const rareWords = 4;
+const maxCandidates = 16;
 
 /** Returns each repetition as the positions of the two sides' copies in `merged`. Sections come first. */
 export function repetitionsIn(merged: Text, sides: PerSide<Text>): PerSide<TextRange>[] {

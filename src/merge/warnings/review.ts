@@ -58,7 +58,8 @@ export function reviewRepetitions(
 ): Review {
   const lines = stampedLinesOf(merged);
   const editors = edits.flatMap((edit) => edit?.editor ?? []);
-  const [warnings, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
+  const warnings: DraftWarning[] = [];
+  const findings: MergeFinding[] = [];
   const marked: TextRange[] = [];
   for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text])) {
     const range = repeatedRange(merged.text, copies, marked);

@@ -41,9 +41,13 @@ export function sectionsOf(note: Text): NoteStatement[] {
  */
 export function paragraphsIn({ from: start, text: section, context }: NoteStatement): NoteStatement[] {
   const paragraphs: NoteStatement[] = [];
-  let [to, outer, isInCode, isInQuote] = [start - 1, '', false, false];
+  let to = start - 1;
+  let outer = '';
+  let isInCode = false;
+  let isInQuote = false;
   for (const text of section.split('\n')) {
-    const [from, above] = [to + 1, paragraphs.at(-1)];
+    const from = to + 1;
+    const above = paragraphs.at(-1);
     to = from + text.length;
     isInQuote = text.startsWith('>') && (isInQuote || isConflictHeading(text));
     if (isInQuote || isBlank(text) || text === context) continue;
@@ -70,7 +74,8 @@ export function sentencesIn(paragraph: NoteStatement): NoteStatement[] {
   let end = paragraph.to - body.length;
   return parts.map((part) => {
     end += part.length;
-    const [from, text] = [end - part.trimStart().length, part.trim()];
+    const from = end - part.trimStart().length;
+    const text = part.trim();
     return { ...paragraph, from, to: from + text.length, text, type: typeOf(text) };
   });
 }

@@ -32,7 +32,8 @@ export function findSuspectSentences(result: string, texts: PerSide<string | nul
   const isInStep = written.every(({ length }) => length === merged.length);
   const neededWriters = isInStep && merged.some((_, i) => writersAt(i) === 0) ? 1 : 2;
   const most = Math.min(merged.length, written[0].length, written[1].length) - 1;
-  let [before, after] = [0, 0];
+  let before = 0;
+  let after = 0;
   while (before < most && writersAt(before) >= neededWriters) before += 1;
   while (before + after < most && writersAt(-1 - after) >= neededWriters) after += 1;
   const middleOf = (sentences: readonly string[]): string => {

@@ -75,7 +75,8 @@ export class MergeWarningFilter {
    * appears twice, and needs a warning.
    */
   #isHarmlessNewLine(place: LinePlace, side: Side): boolean {
-    const [text, parent] = [textOn(place, side), this.#parentsNow.get(place)];
+    const text = textOn(place, side);
+    const parent = this.#parentsNow.get(place);
     if (parent === undefined && this.#parentsBefore[side].get(place) !== undefined) return true;
     const other = otherSide(side);
     if (this.#changed[other].some((twin) => newLine(twin, other)?.text === text)) return true;
@@ -89,7 +90,8 @@ export class MergeWarningFilter {
    * same line, moved and reworded.
    */
   #isHarmlessSurvivor(place: LinePlace, base: string, side: Side): boolean {
-    const [before, now] = [this.#parentsBefore[side].get(place), this.#parentsNow.get(place)];
+    const before = this.#parentsBefore[side].get(place);
+    const now = this.#parentsNow.get(place);
     if (now !== undefined && (now !== before || this.#takenOver.has(now))) return false;
     const other = otherSide(side);
     return !this.#hasNewLines[other] && !this.#isFragment(place, side) && !this.#wasTakenElsewhere(base, other);

@@ -64,8 +64,10 @@ export class MergeWarningRanges {
    * side wrote in between become that side's text.
    */
   #ofBlock(place: LinePlace, index: number, author: Side): MergeWarningRange {
-    const [first, last] = [this.#endOfBlock(index, -1, author), this.#endOfBlock(index, 1, author)];
-    const [places, lines] = [this.#places.slice(first, last + 1), [...this.#text.iterLines(first + 1, last + 2)]];
+    const first = this.#endOfBlock(index, -1, author);
+    const last = this.#endOfBlock(index, 1, author);
+    const places = this.#places.slice(first, last + 1);
+    const lines = [...this.#text.iterLines(first + 1, last + 2)];
     for (const each of places) this.#covered.add(each);
     const texts = mapSides((side) => {
       const own = lines.filter((_, i) => places[i]?.lines[side] !== null);
@@ -106,7 +108,8 @@ export function repeatedRange(
   flagged: readonly TextRange[],
 ): Omit<MergeWarningRange, 'places'> {
   const upperSide = copies[0].from < copies[1].from ? 0 : 1;
-  const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
+  const upper = copies[upperSide];
+  const lower = copies[otherSide(upperSide)];
   const slice = (from: number, to: number): string => merged.sliceString(from, to);
   const common = { reason: 'repeated', to: lower.to } as const;
   const between = slice(upper.to, lower.from);

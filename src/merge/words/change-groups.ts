@@ -72,7 +72,8 @@ const punctuation = /^(?:\.+|[!?,;:。！？，；：、])$/;
  *     “eight” and “ten”           null, because nothing separates the words
  */
 function continuation(first: readonly string[], second: readonly string[]): readonly string[] | null {
-  const [end, start] = [first.at(-1) ?? '', second[0] ?? ''];
+  const end = first.at(-1) ?? '';
+  const start = second[0] ?? '';
   if (punctuation.test(end) && punctuation.test(start)) return end === start ? second.slice(1) : null;
   return wouldJoinWords(end, start, true) ? null : second;
 }

@@ -15,7 +15,8 @@ const shortestTellingText = 4;
 
 /** Returns true if `other` has each change from `base` to `typed`, possibly with further words after it. */
 export function hasAllChanges(base: string, typed: string, other: string, budget: DiffBudget): boolean {
-  const [own, others] = [changesOf(base, typed, budget), changesOf(base, other, budget)];
+  const own = changesOf(base, typed, budget);
+  const others = changesOf(base, other, budget);
   const contains = (whole: WordChange, { insert }: WordChange): boolean =>
     insert.every((token, i) => token === whole.insert[i]) &&
     (whole.insert.length === insert.length || insert.join('').length >= shortestTellingText);
@@ -27,7 +28,8 @@ export function hasAllChanges(base: string, typed: string, other: string, budget
  * chance, so the caller must know that the other side has seen these words.
  */
 export function hasWordsInPlace(base: string, typed: string, other: string, budget: DiffBudget): boolean {
-  const [own, others] = [changesOf(base, typed, budget), changesOf(base, other, budget)];
+  const own = changesOf(base, typed, budget);
+  const others = changesOf(base, other, budget);
   // The diff may attach an inserted word's space to either end.
   const isAround = (whole: WordChange, { from, to }: WordChange): boolean =>
     whole.from <= from + 1 && to - 1 <= whole.to;

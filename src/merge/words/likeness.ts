@@ -14,8 +14,10 @@ const maxComparisons = 400;
  *     Buy mlik → Buy milk and eggs      only changed
  */
 export function isReplaced(base: string, text: string): boolean {
-  const [before, after] = [WordBag.of(base), WordBag.of(text)];
-  const [removed, added] = [before.without(after).words, after.without(before).words];
+  const before = WordBag.of(base);
+  const after = WordBag.of(text);
+  const removed = before.without(after).words;
+  const added = after.without(before).words;
   const checksSpelling = removed.length * added.length <= maxComparisons;
   const lost = removed.filter((old) => !checksSpelling || !added.some((word) => isSpellingVariant(old, word)));
   const weigh = (words: readonly string[]): number => words.reduce((sum, word) => sum + wordWeightOf(word), 0);

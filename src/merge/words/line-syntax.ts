@@ -103,7 +103,9 @@ export function isDelimiterRow(line: string): boolean {
  * list, or else its heading. Returns the index of each line's parent, or -1: for `# Trip`, `- Pack`, `  - tent`, that is -1, 0, 1.
  */
 export function parentsOf(lines: readonly string[]): number[] {
-  let [heading, fence, table] = [-1, -1, -1];
+  let heading = -1;
+  let fence = -1;
+  let table = -1;
   const items: { readonly index: number; readonly indent: number }[] = [];
   return lines.map((line, index) => {
     if (fence >= 0) {

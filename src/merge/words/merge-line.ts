@@ -40,7 +40,8 @@ function filledByBoth(base: string, texts: PerSide<string>, merged: MergedText):
  * the bus for 14`.
  */
 function mergeText(base: string, texts: PerSide<string>, budget: DiffBudget): MergedText {
-  const [old, parts] = [splitMarker(base), mapSides((side) => splitMarker(texts[side]))];
+  const old = splitMarker(base);
+  const parts = mapSides((side) => splitMarker(texts[side]));
   const marker = mergeMarker(old.marker, [parts[0].marker, parts[1].marker]);
   const { versions, needsReading } = mergeWords(old.body, [parts[0].body, parts[1].body], budget);
   const versionOf = (side: Side): string =>
@@ -93,7 +94,9 @@ function mergeRow(base: string, texts: PerSide<string>, budget: DiffBudget): Mer
  * “Daniela”.
  */
 function mergeCell(base: string, cells: PerSide<string>, budget: DiffBudget): MergedText {
-  const [old, a, b] = [base.trim(), cells[0].trim(), cells[1].trim()];
+  const old = base.trim();
+  const a = cells[0].trim();
+  const b = cells[1].trim();
   if (a === b) return cleanMerge(changedOne(base, cells));
   if (a === old || b === old) return cleanMerge(cells[a === old ? 1 : 0]);
   if (isBlank(base)) return conflictingMerge(cells);

@@ -64,7 +64,8 @@ function contestBrokenPairs(base: readonly string[], changes: PerSide<SideChange
   /** For each side, the first half of a pair whose second half is still to come. */
   const open: [SideChange | null, SideChange | null] = [null, null];
   for (const change of changes.flat().sort((a, b) => a.from - b.from)) {
-    const [own, other] = [open[change.side], open[otherSide(change.side)]];
+    const own = open[change.side];
+    const other = open[otherSide(change.side)];
     if (other !== null && (isHalfOfPair(change) || change.insert.includes('\n'))) contested.add(other).add(change);
     if (!isHalfOfPair(change)) continue;
     if (own !== null) pairs.push([own, change]);

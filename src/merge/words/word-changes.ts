@@ -32,7 +32,8 @@ export function wordChanges(base: readonly string[], changed: readonly string[],
     isCoincidence(base.slice(last.to, next.from)),
   );
   const placed = phrases.map((change, i) => {
-    const [previous, next] = [phrases[i - 1], phrases[i + 1]];
+    const previous = phrases[i - 1];
+    const next = phrases[i + 1];
     return slide(base, change, previous ? previous.to + 1 : 0, next ? next.from - 1 : base.length);
   });
   const withRewrites = [...placed, ...rewrittenSentences(base, placed)].sort((a, b) => a.from - b.from || a.to - b.to);
@@ -57,7 +58,8 @@ export function splicesOfWordChanges(base: readonly string[], changes: readonly 
 
 /** Returns the text after changes, which must be in order. */
 export function applyWordChanges(base: readonly string[], changes: readonly WordChange[]): string {
-  let [text, done] = ['', 0];
+  let text = '';
+  let done = 0;
   for (const { from, to, insert } of changes) {
     text += base.slice(done, from).join('') + insert.join('');
     done = to;
@@ -71,7 +73,8 @@ export function applyWordChanges(base: readonly string[], changes: readonly Word
  */
 function differences(base: readonly string[], changed: readonly string[], budget: DiffBudget): WordChange[] {
   const { start, end } = commonEnds(base, changed);
-  const [removed, insert] = [base.slice(start, base.length - end), changed.slice(start, changed.length - end)];
+  const removed = base.slice(start, base.length - end);
+  const insert = changed.slice(start, changed.length - end);
   if (removed.length + insert.length === 0) return [];
   const whole = [{ from: start, to: start + removed.length, insert }];
   if (removed.length === 0 || insert.length === 0) return whole;
@@ -135,7 +138,8 @@ function slide(base: readonly string[], change: WordChange, lowest: number, high
   if (from < to && insert.length > 0) return change;
   const moved = from < to ? base.slice(from, to) : insert;
   const movedAt = (shift: number): string => moved.at(shift % moved.length) ?? '';
-  let [left, right] = [0, 0];
+  let left = 0;
+  let right = 0;
   while (from + left > lowest && base[from + left - 1] === movedAt(left - 1)) left -= 1;
   while (to + right < highest && base[to + right] === movedAt(right)) right += 1;
   let shift = right;
@@ -160,11 +164,15 @@ function rewrittenSentences(base: readonly string[], changes: readonly WordChang
     if (!onlyFinishesWord) isRemoved.fill(1, from, to);
   }
   const sentences: WordChange[] = [];
-  let [from, to, letters, kept] = [0, 0, 0, 0];
+  let from = 0;
+  let to = 0;
+  let letters = 0;
+  let kept = 0;
   for (const [i, token] of [...base, '\n'].entries()) {
     if (endsSentence(token)) {
       if (kept * 3 < letters) sentences.push({ from, to, insert: [], isRewrite: true });
-      [letters, kept] = [0, 0];
+      letters = 0;
+      kept = 0;
     } else if (hasWords(token)) {
       if (letters === 0) from = i;
       to = i + 1;

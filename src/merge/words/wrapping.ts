@@ -80,7 +80,8 @@ export function mergeWrapped(
   budget: DiffBudget,
 ): MergedText {
   if (texts[0] === texts[1]) return cleanMerge(texts[0]);
-  const [old, parts] = [unwrap(base), mapSides((side) => unwrap(texts[side]))];
+  const old = unwrap(base);
+  const parts = mapSides((side) => unwrap(texts[side]));
   const plain = mapSides((side) => parts[side].text);
   const isRewritten = plain.some((text) => isReplaced(old.text, text));
   if (isRewritten && new Set([old.text, ...plain]).size === 3) return conflictingMerge(texts);
@@ -116,7 +117,9 @@ function unwrap(source: string): Unwrapped {
   const breaks = new Map<number, string>();
   const [first = '', ...lines] = source.split('\n');
   const done: string[] = [];
-  let [length, last, above] = [0, first, first];
+  let length = 0;
+  let last = first;
+  let above = first;
   for (const line of lines) {
     const isSoft = continuesParagraph(above, line);
     const [head, indent] = isSoft ? [last.trimEnd(), splitMarker(line).marker[0]] : [last, ''];
@@ -125,7 +128,8 @@ function unwrap(source: string): Unwrapped {
     const space = needsSpace(head, rest) ? ' ' : '';
     done.push(head + (isSoft ? space : '\n'));
     length += done.at(-1)?.length ?? 0;
-    [last, above] = [rest, line];
+    last = rest;
+    above = line;
   }
   return { text: done.join('') + last, breaks };
 }
@@ -154,11 +158,13 @@ function movedBreaks({ text, breaks }: Unwrapped, after: string, budget: DiffBud
 
 /** Reinserts the line breaks, skipping any whose space was deleted, or that would create an empty line or a list item. */
 function wrap(text: string, breaks: LineBreaks): string {
-  let [result, done] = ['', 0];
+  let result = '';
+  let done = 0;
   for (const [position, source] of [...breaks].sort(([a], [b]) => a - b)) {
     const at = text[position] !== ' ' && text[position - 1] === ' ' ? position - 1 : position;
     const next = text[at] === ' ' ? at + 1 : at;
-    const [before, [after = '']] = [text.slice(done, at), text.slice(next, next + leastWidth).split('\n')];
+    const before = text.slice(done, at);
+    const [after = ''] = text.slice(next, next + leastWidth).split('\n');
     const hasPlace = next > at || !needsSpace(before, after);
     if (!hasPlace || !hasWords(before.split('\n').at(-1) ?? '') || isBlank(after) || splitMarker(after).body !== after)
       continue;

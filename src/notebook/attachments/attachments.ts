@@ -259,7 +259,8 @@ export class Attachments {
     for (const line of lines) this.#remember(line);
     if (this.#unreported.size > 0) this.#reporting.ask();
     const { images, files } = byKind(lines);
-    const [goneImages, goneFiles] = [deleted.filter(isImageName), deleted.filter((name) => !isImageName(name))];
+    const goneImages = deleted.filter(isImageName);
+    const goneFiles = deleted.filter((name) => !isImageName(name));
     if (images.length + goneImages.length > 0) memberEvents.imagesChanged.emit({ images, deleted: goneImages });
     if (files.length + goneFiles.length > 0) memberEvents.filesChanged.emit({ files, deleted: goneFiles });
     this.#reported.emit();

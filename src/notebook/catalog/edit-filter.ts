@@ -29,7 +29,8 @@ export function* editedNotes(
     const offset = relativeDays.get(day);
     return startOfDay(offset === undefined ? day : addDays(dayAt(clock.dateMs()), offset));
   };
-  const [fromMs, untilMs] = [after === null ? -Infinity : timeOf(after), before === null ? Infinity : timeOf(before)];
+  const fromMs = after === null ? -Infinity : timeOf(after);
+  const untilMs = before === null ? Infinity : timeOf(before);
   const isInPeriod = ({ atMs }: PastEdit): boolean =>
     (after === null && before === null) || (atMs > 0 && fromMs <= atMs && atMs < untilMs);
   const isBy = ({ author: { member, name, visitor } }: PastEdit, wanted: string): boolean =>

@@ -101,7 +101,8 @@ function noteMessageFromWire(note: string, wire: Wire): NoteMessage {
     return { type: 'version', note, base, bytes, follows, hops: wholeNumber(wire.version.hops, 'hops') };
   }
   if (wire.edit) {
-    const [sequencer, hops] = [memberId(wire.edit.sequencer, 'sequencer'), wholeNumber(wire.edit.hops, 'hops')];
+    const sequencer = memberId(wire.edit.sequencer, 'sequencer');
+    const hops = wholeNumber(wire.edit.hops, 'hops');
     return { type: 'edit', note, sequencer, hops, ...editFromWire(wire.edit) };
   }
   if (wire.step) {

@@ -44,7 +44,8 @@ function wholeWordDifferences(current: string, wanted: string): readonly Differe
 }
 
 function positionsInUnchangedLines(current: string, wanted: string): Uint8Array {
-  const [before, after] = [current.split('\n'), wanted.split('\n')];
+  const before = current.split('\n');
+  const after = wanted.split('\n');
   const unchanged = new Set(matchLines(before, after).flatMap(([i, j]) => (before[i] === after[j] ? i : [])));
   const isUnchanged = new Uint8Array(current.length);
   let from = 0;
@@ -67,15 +68,23 @@ function withTrailingSpace(splice: Splice, text: string, next: Splice | undefine
 
 /** Widens changes that begin or end inside a comment mark, because a concurrent edit would tear such a mark apart. */
 function withWholeComments(changes: readonly Difference[], before: string, after: string): Difference[] {
-  const [insideA, insideB] = [positionsInsideMarks(before), positionsInsideMarks(after)];
+  const insideA = positionsInsideMarks(before);
+  const insideB = positionsInsideMarks(after);
   const cutsMark = (a: number, b: number): boolean => insideA[a] === 1 || insideB[b] === 1;
   const widened: Difference[] = [];
   for (const [i, change] of changes.entries()) {
     let { fromA, fromB, toA, toB } = change;
     const previous = widened.at(-1);
-    const [lowest, highest] = [previous?.toA ?? 0, changes[i + 1]?.fromA ?? before.length];
-    while (fromA > lowest && cutsMark(fromA, fromB)) [fromA, fromB] = [fromA - 1, fromB - 1];
-    while (toA < highest && cutsMark(toA, toB)) [toA, toB] = [toA + 1, toB + 1];
+    const lowest = previous?.toA ?? 0;
+    const highest = changes[i + 1]?.fromA ?? before.length;
+    while (fromA > lowest && cutsMark(fromA, fromB)) {
+      fromA = fromA - 1;
+      fromB = fromB - 1;
+    }
+    while (toA < highest && cutsMark(toA, toB)) {
+      toA = toA + 1;
+      toB = toB + 1;
+    }
     if (previous?.toA === fromA) widened.splice(-1, 1, { ...previous, toA, toB });
     else widened.push({ fromA, toA, fromB, toB });
   }

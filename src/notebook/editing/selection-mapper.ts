@@ -88,7 +88,8 @@ export class SelectionMapper {
   /** Leaves the place unchanged if the steps since its draft are unknown. Its owner will resend it. */
   #upToDraft(member: MemberId | null, place: SharedSelection, since: string): SharedSelection {
     const local = this.#options.documents.local(place.note);
-    const [draft, missed] = [local?.draftId ?? null, local?.draftStepsSince(since) ?? null];
+    const draft = local?.draftId ?? null;
+    const missed = local?.draftStepsSince(since) ?? null;
     if (draft === null || missed === null) return place;
     const moved = missed.reduce<TextSelection>(
       (selection, { changes, editor }) => mapSelection(selection, changes, member !== null && editor === member),

@@ -107,7 +107,8 @@ function* inBatches<Item>(items: readonly Item[], lengthOf: (item: Item) => numb
     length += lengthOf(item);
     if (length < maxCommandLength) continue;
     yield batch;
-    [batch, length] = [[], 0];
+    batch = [];
+    length = 0;
   }
   if (batch.length > 0) yield batch;
 }

@@ -52,7 +52,8 @@ export class DraftTitles {
 export function ownLineTest(local: LocalNote | null): (position: number) => boolean {
   if (local === null) return () => false;
   const { editor, text, draft, base } = local;
-  const [earlier, runs] = [draft?.version.text ?? base?.text ?? text, draft?.version.runs];
+  const earlier = draft?.version.text ?? base?.text ?? text;
+  const runs = draft?.version.runs;
   let back: ChangeDesc | undefined;
   return (position) => {
     back ??= diffText(text, earlier);

@@ -159,6 +159,7 @@ function revisionBefore(past: VersionHistory, written: TextRange, lineIndex: num
 
 /** Maps a range from one text to another. Returns null if it has changed. */
 function sameText(range: TextRange, text: Text, other: Text, changes: ChangeDesc): TextRange | null {
-  const [from, to] = [changes.mapPos(range.from, 1), changes.mapPos(range.to, -1)];
+  const from = changes.mapPos(range.from, 1);
+  const to = changes.mapPos(range.to, -1);
   return from < to && other.sliceString(from, to) === text.sliceString(range.from, range.to) ? { from, to } : null;
 }

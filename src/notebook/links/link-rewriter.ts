@@ -146,7 +146,8 @@ function replacementsIn(text: string, links: readonly OutdatedLink[]): Replaceme
   const open = new Map<string, number[]>();
   for (const { link, renamed } of links) {
     if (link.address !== undefined) continue;
-    const [oldTitle, newTitle] = [link.title, titleAt(renamed.title, link.from)];
+    const oldTitle = link.title;
+    const newTitle = titleAt(renamed.title, link.from);
     const spellings = `${oldTitle}\n${newTitle}\n${renamed.target}`;
     let places = open.get(spellings);
     if (places === undefined || places.length === limits.updatedLinks) {

@@ -41,7 +41,8 @@ export class NoteLinks {
    * the nearest link with this title.
    */
   async resolve(title: string, place?: LinkPlace): Promise<LinkOwner | undefined> {
-    const [key, texts] = [titleKey(title), localTexts(this.#options)];
+    const key = titleKey(title);
+    const texts = localTexts(this.#options);
     const resolver = this.#resolver(texts);
     const source = texts.find(({ note }) => note === place?.note);
     if (place === undefined || source === undefined || !resolver.isReused(key)) return resolver.ownerOf(key);

@@ -101,7 +101,8 @@ export class LocalEditSharing {
     const had = await tagged.tagsIn(session, before, tags);
     const has = await tagged.tagsIn(session, after, tags);
     for (const link of links) {
-      const [hadTag, hasTag] = [had.includes(link.tag), has.includes(link.tag)];
+      const hadTag = had.includes(link.tag);
+      const hasTag = has.includes(link.tag);
       const wasShared = hadTag && decisions.isShared(link, note);
       // A laptop that has seen the deletion but not yet the restoration would end the current round.
       if (hasTag && !hadTag && sharesRestoredNote(edit) && decisions.roundOf(link, note) > 0)

@@ -39,7 +39,8 @@ export class TaggedNotes {
     const { notes, documents } = this.#options;
     if (candidates === undefined) return localTexts(this.#options);
     return candidates.flatMap((note) => {
-      const [local, committed] = [documents.local(note), notes.document(note)];
+      const local = documents.local(note);
+      const committed = notes.document(note);
       const exists = committed === null ? documents.isArriving(note) : local?.isDeleted !== true;
       const text = (local ?? committed)?.text;
       return exists && text !== undefined ? { note, title: '', text } : [];

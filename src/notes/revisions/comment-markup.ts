@@ -37,9 +37,11 @@ export function markupSteps(change: AppliedChange): TypedChange[][] {
 }
 
 function changedLines({ changes, before, after }: AppliedChange): { start: number; was: string; is: string } {
-  let [start, end] = [before.length, 0];
+  let start = before.length;
+  let end = 0;
   changes.iterChangedRanges((from, to) => ([start, end] = [Math.min(start, from), to]));
-  const [{ from }, { to }] = [before.lineAt(start), before.lineAt(end)];
+  const { from } = before.lineAt(start);
+  const { to } = before.lineAt(end);
   return {
     start: from,
     was: before.sliceString(from, to),

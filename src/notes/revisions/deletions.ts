@@ -61,7 +61,9 @@ export function sizeOfEdit(changes: ChangeDesc, before: Text, rules: LevelRules)
 
 /** `textLength` is the length of the text after the piece. */
 export function sizeOfPiece({ reverse }: Revision, textLength: number, rules: LevelRules): ChangeSize {
-  let [deleted, added, length] = [0, 0, textLength];
+  let deleted = 0;
+  let added = 0;
+  let length = textLength;
   for (const { from, to, insert } of reverse.splices) {
     deleted += countedLength(insert, rules);
     added += to - from;

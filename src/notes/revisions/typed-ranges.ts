@@ -50,7 +50,9 @@ export function mapTypedRanges<Typist>(
   changes: readonly TypedChange<Typist>[],
 ): TypedRange<Typist>[] {
   const ranges: TypedRange<Typist>[] = [];
-  let [next, done, shift] = [0, 0, 0];
+  let next = 0;
+  let done = 0;
+  let shift = 0;
   const add = (from: number, to: number, by: Typist | null): void => {
     if (from >= to) return;
     const last = ranges.at(-1);

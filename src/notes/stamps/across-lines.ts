@@ -56,7 +56,8 @@ function equalPhrases(length: number): Pairing<string> {
   return (before, after) => {
     if (Math.min(before.length, after.length) < length) return [];
     const buckets = 2 ** Math.ceil(Math.log2(8 * (before.length + after.length)));
-    const [oldHashes, newHashes] = [phraseHashes(before, length, buckets), phraseHashes(after, length, buckets)];
+    const oldHashes = phraseHashes(before, length, buckets);
+    const newHashes = phraseHashes(after, length, buckets);
     const phrasesOf = (words: readonly string[], hashes: Int32Array, others: Int32Array): (string | null)[] => {
       const occurs = new Uint8Array(buckets);
       for (const hash of others) occurs[hash] = 1;

@@ -16,7 +16,8 @@ import type { StampedNote } from './stamped-note.ts';
 export function changeBetween(before: StampedNote, after: StampedNote, typingAt: number | null = null): ChangeSet {
   // The same result without pairing lines, which every member would do for each imported note.
   if (before.text.length === 0) return ChangeSet.of({ from: 0, insert: after.text }, 0);
-  const [old, lines] = [stampedLinesOf(before), stampedLinesOf(after)];
+  const old = stampedLinesOf(before);
+  const lines = stampedLinesOf(after);
   const i = typingAt === null ? -1 : before.text.lineAt(typingAt).number - 1;
   const j = i === -1 ? -1 : lines.findIndex(({ id, text }) => id === old[i]?.id && text === old[i].text);
   const typedLine: Pairing<StampedLine> = () => (j === -1 ? [] : [[i, j]]);
@@ -29,7 +30,8 @@ export function changeBetween(before: StampedNote, after: StampedNote, typingAt:
 
 /** Like `changeBetween`, for texts without IDs. */
 export function changeBetweenTexts(before: Text, after: Text): ChangeSet {
-  const [old, lines] = [before.toJSON(), after.toJSON()];
+  const old = before.toJSON();
+  const lines = after.toJSON();
   return ChangeSet.of(lineDiffSplices(old, lines, pairTexts(old, lines)), before.length, '\n');
 }
 
@@ -68,14 +70,16 @@ export function lineDiffSplices(
     if (old !== text) splices.push({ from: at, to: at + old.length, insert: text });
     at += old.length;
   };
-  let [nextOld, next] = [0, 0];
+  let nextOld = 0;
+  let next = 0;
   for (const [i, j] of pairs) {
     // Insert and delete lines with their trailing break, so that typing at the end of the previous line stays there.
     const ended = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
     if (nextOld > 0) at += 1;
     if (i > nextOld || j > next) replaceWhole(ended(before.slice(nextOld, i)), ended(after.slice(next, j)));
     replace(before[i] ?? '', after[j] ?? '');
-    [nextOld, next] = [i + 1, j + 1];
+    nextOld = i + 1;
+    next = j + 1;
   }
   const rest = (lines: readonly string[]): string => (pairs.length === 0 ? lines : ['', ...lines]).join('\n');
   replaceWhole(rest(before.slice(nextOld)), rest(after.slice(next)));
@@ -112,7 +116,9 @@ export function wordDiffSplices(old: string, text: string, at: number, { word, p
   const before = wordsOf(old.slice(start, old.length - end), word);
   const after = wordsOf(text.slice(start, text.length - end), word);
   const splices: Splice[] = [];
-  let [nextOld, next, from] = [0, 0, at + start];
+  let nextOld = 0;
+  let next = 0;
+  let from = at + start;
   for (const [i, j] of [...applyPairings(before, after, pairings), [before.length, after.length] as const]) {
     if (i === nextOld && j === next) {
       from += before[i]?.length ?? 0;
@@ -120,7 +126,8 @@ export function wordDiffSplices(old: string, text: string, at: number, { word, p
       next += 1;
       continue;
     }
-    const [deleted, insert] = [before.slice(nextOld, i).join(''), after.slice(next, j).join('')];
+    const deleted = before.slice(nextOld, i).join('');
+    const insert = after.slice(next, j).join('');
     const [shorter, longer] = deleted.length < insert.length ? [deleted, insert] : [insert, deleted];
     const to = from + deleted.length;
     const kept = hasComments && commentMark.test(longer + shorter) ? -1 : longer.indexOf(shorter);
@@ -132,7 +139,9 @@ export function wordDiffSplices(old: string, text: string, at: number, { word, p
         { from: to, to, insert: insert.slice(kept + deleted.length) },
       );
     } else splices.push({ from, to: from + kept, insert: '' }, { from: from + kept + insert.length, to, insert: '' });
-    [nextOld, next, from] = [i + 1, j + 1, to + (before[i]?.length ?? 0)];
+    nextOld = i + 1;
+    next = j + 1;
+    from = to + (before[i]?.length ?? 0);
   }
   return splices.filter((splice) => splice.from < splice.to || splice.insert !== '');
 }

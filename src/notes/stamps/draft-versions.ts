@@ -49,7 +49,8 @@ interface LineEvent {
 }
 
 export function draftVersions(draft: StampedNote, committed: StampedNote | null): DraftVersion[] {
-  const [old, lines] = [committed === null ? [] : stampedLinesOf(committed), stampedLinesOf(draft)];
+  const old = committed === null ? [] : stampedLinesOf(committed);
+  const lines = stampedLinesOf(draft);
   const known = committed?.vector ?? new Map<string, number>();
   const earlier = draft.earlier.filter(({ until }) => !hasSeen(known, until));
   const unseen = [...earlier, ...lines].filter(({ stamp }) => !hasSeen(known, stamp));
@@ -81,7 +82,8 @@ function eventsOf(
     const previous = latest.get(id) ?? { text: null, atMs: 0, sequence: 0, round: 0 };
     const round = previous.round + Number(merged.delete(id));
     if (previous.text === text) return;
-    const [was, is] = [bareLine(previous.text), bareLine(text)];
+    const was = bareLine(previous.text);
+    const is = bareLine(text);
     const { start, end } = commonTextEnds(was, is);
     const atMs = Math.max(previous.atMs, edit?.atMs ?? Infinity);
     const sequence = Math.max(atMs === previous.atMs ? previous.sequence : 0, edit?.sequence ?? 0);
@@ -130,7 +132,8 @@ function inRounds(events: readonly LineEvent[]): LineEvent[][] {
 /** Begins a version after a pause, after an hour, before a large deletion and around a restore, like the revisions of the log. */
 function grouped(events: readonly LineEvent[], committedLength: number): LineEvent[][] {
   const starts = new Set([0]);
-  let [length, startMs] = [committedLength, events[0]?.atMs ?? 0];
+  let length = committedLength;
+  let startMs = events[0]?.atMs ?? 0;
   /** The current series of edits that delete more than they add. */
   let deletion: { readonly start: number; readonly length: number; deleted: number } | null = null;
   for (const [i, ofEdit] of byEdit(events)) {
@@ -141,7 +144,8 @@ function grouped(events: readonly LineEvent[], committedLength: number): LineEve
     const isAtRestore = isRestore(edit) || isRestore(events[i - 1]?.edit ?? null);
     if ((isLater || isAtRestore) && atMs !== Infinity) {
       starts.add(i);
-      [startMs, deletion] = [atMs, null];
+      startMs = atMs;
+      deletion = null;
     }
     if (growth >= 0) deletion = null;
     deletion ??= { start: i, length, deleted: 0 };
@@ -209,7 +213,8 @@ export function orderOf(
 }
 
 function withinLimits(versions: readonly DraftVersion[]): DraftVersion[] {
-  let [first, length] = [versions.length - 1, 0];
+  let first = versions.length - 1;
+  let length = 0;
   for (; first > 0; first -= 1) {
     const back = versions[first]?.back ?? [];
     length += back.reduce((sum, { insert }) => sum + insert.length + 1, 0);

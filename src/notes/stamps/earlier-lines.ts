@@ -71,7 +71,8 @@ export function mergeEarlierLines(...lists: readonly (readonly EarlierLine[])[])
 }
 
 function newestThatFit(lines: readonly EarlierLine[]): number {
-  let [count, length] = [0, 0];
+  let count = 0;
+  let length = 0;
   while (count < Math.min(lines.length, earlierLineLimits.lines)) {
     length += lines[lines.length - 1 - count]?.text.length ?? 0;
     if (length > earlierLineLimits.textLength) break;

@@ -78,8 +78,12 @@ export function decodeDraft(encoding: Uint8Array): StampedNote | null {
     const text = Text.of(readText(bytes).split('\n'));
     if (text.lines !== lines) throw damagedSnapshotError('the stamps do not fit the text');
     const earlier = input.list(earlierLineLimits.lines, () => {
-      const [id, above] = [input.id(), bytes.number()];
-      const [stamp, edit, until, replacedBy] = [input.stamp(), input.edit(), input.stamp(), input.edit()];
+      const id = input.id();
+      const above = bytes.number();
+      const stamp = input.stamp();
+      const edit = input.edit();
+      const until = input.stamp();
+      const replacedBy = input.edit();
       return { id, above: above === 0 ? null : above - 1, stamp, edit, until, replacedBy, text: readLine(bytes) };
     });
     return { ...stamps, title: stampedTitle, text, earlier };

@@ -57,7 +57,9 @@ export class LineRuns {
       for (const chunk of chunksOf(changed)) chunks.push(chunk);
       changed = [];
     };
-    let [next, start, replacedTo] = [0, 0, 0];
+    let next = 0;
+    let start = 0;
+    let replacedTo = 0;
     for (const chunk of this.#chunks) {
       const end = start + chunk.lines;
       if (replacedTo <= start && (places[next]?.from ?? end) >= end) {
@@ -86,7 +88,8 @@ export class LineRuns {
     const { id = 0, count = 0 } = runs[index] ?? {};
     const run = { id: id + rest, count: 1, stamp, edit };
     if (count > 1) return this.replace([{ from: line, to: line + 1, runs: [run] }]);
-    const [chunks, changed] = [this.#chunks.slice(), runs.slice()];
+    const chunks = this.#chunks.slice();
+    const changed = runs.slice();
     changed[index] = run;
     chunks[at] = { lines, runs: changed };
     return new LineRuns(chunks);

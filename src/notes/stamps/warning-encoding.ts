@@ -26,14 +26,17 @@ export function writeWarning(bytes: ByteWriter, { id, from, text, isCut, sides }
 
 /** Throws a `SnapshotError` if the bytes are damaged or exceed a limit. */
 export function readWarning(bytes: ByteReader): MergeWarning {
-  const [id, position, text] = [bytes.number(), bytes.number(), readText(bytes)];
+  const id = bytes.number();
+  const position = bytes.number();
+  const text = readText(bytes);
   if (text === '') throw damagedSnapshotError('a warning has no place');
   const isCut = bytes.number(1) === 1;
   return { id, from: position === 0 ? null : position - 1, text, isCut, sides: [readSide(bytes), readSide(bytes)] };
 }
 
 function readSide(bytes: ByteReader): MergeWarningSide {
-  const [editor, atMs] = [bytes.text(), bytes.number()];
+  const editor = bytes.text();
+  const atMs = bytes.number();
   if (editor.length > limits.idLength) throw damagedSnapshotError('the author of a warning has no valid ID');
   return { editor: editor === '' ? null : editor, atMs, text: bytes.number(1) === 1 ? readText(bytes) : null };
 }

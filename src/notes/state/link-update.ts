@@ -72,7 +72,8 @@ export function linkStep(note: StampedNote, changes: ChangeSet, stamp: Stamp): S
 /** Maps the starts of equal-length ranges through a change, dropping any that it overlaps. */
 function untouched(starts: readonly number[], length: number, changes: ChangeSet): readonly number[] {
   const moved: number[] = [];
-  let [next, shift] = [0, 0];
+  let next = 0;
+  let shift = 0;
   changes.desc.iterChangedRanges((fromA, toA, _fromB, toB) => {
     for (let start = starts[next]; start !== undefined && start < toA; start = starts[++next])
       if (start + length <= fromA) moved.push(start + shift);

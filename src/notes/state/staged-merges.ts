@@ -82,7 +82,10 @@ export function* stagedBlocks(block: ByteWriter, merge: StagedMerge): Generator<
 /** Parses the output of `stagedBlocks`, receiving one block per `yield`. */
 export function* parseStaged(): Generator<void, StagedMerge, Uint8Array> {
   const head = new ByteReader(yield);
-  const [member, note, delta, parts] = [head.text(), head.text(), head.number(), head.number(versionLimits.versions)];
+  const member = head.text();
+  const note = head.text();
+  const delta = head.number();
+  const parts = head.number(versionLimits.versions);
   const indexes: number[] = [];
   while (!head.atEnd && indexes.length < parts - 1) indexes.push(head.number());
   head.end();

@@ -347,7 +347,8 @@ function readEditors(
     const sequence = reader.number();
     // The author of a draft may never have sent a command.
     if (sequence === 0 && !rules.hasStamps) throw damagedSnapshotError('an editor has made no edit');
-    const [accepted, version] = [reader.number(sequence), reader.number(noteVersion)];
+    const accepted = reader.number(sequence);
+    const version = reader.number(noteVersion);
     const progress = { number: editors.size, sequence, accepted, version, atMs: reader.number() };
     const other = hasOtherEdits ? reader.number() : 0;
     editors.set(

@@ -135,7 +135,8 @@ export function readTombstone(reader: ByteReader, rules: LevelRules): Tombstone 
 }
 
 function readErasure(reader: ByteReader): Erasure {
-  const [by, atMs] = [reader.text(), reader.number()];
+  const by = reader.text();
+  const atMs = reader.number();
   const authors = Array.from({ length: reader.number(limits.editors) }, () => reader.text());
   if (![by, ...authors].every(isValidId)) throw damagedSnapshotError('an erasure names a member with no valid ID');
   return { by, atMs, authors };

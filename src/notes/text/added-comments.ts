@@ -9,7 +9,8 @@ const passageMark = /\{==|==\}/g;
 /** Returns true if `changes` inserts a comment mark in or directly beside one of the ordered ranges. */
 export function addsCommentIn(changes: ChangeSet, ranges: readonly Readonly<Record<'from' | 'to', number>>[]): boolean {
   if (ranges.length === 0) return false;
-  let [next, adds] = [0, false];
+  let next = 0;
+  let adds = false;
   changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     while ((ranges[next]?.to ?? Infinity) < from) next += 1;
     adds ||= (ranges[next]?.from ?? Infinity) <= to && mayHaveCriticMarks(inserted.toString());

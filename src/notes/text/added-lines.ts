@@ -20,7 +20,8 @@ interface AddedLines {
 export function wouldJoinAddedLine(accepted: ChangeSet, edit: Edit): boolean {
   const added = addedLines(accepted);
   if (added.length === 0) return false;
-  let [next, glues] = [0, false];
+  let next = 0;
+  let glues = false;
   edit.changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     const endsWithWords = inserted.line(inserted.lines).length > 0;
     const comesBeforeThem = from === to && edit.continues && endsWithWords;
@@ -36,7 +37,8 @@ function addedLines(changes: ChangeSet): AddedLines[] {
   const added: AddedLines[] = [];
   changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     if (from < to || inserted.lines === 1) return;
-    const [beginsWithWords, endsWithWords] = [inserted.line(1).length > 0, inserted.line(inserted.lines).length > 0];
+    const beginsWithWords = inserted.line(1).length > 0;
+    const endsWithWords = inserted.line(inserted.lines).length > 0;
     if (beginsWithWords !== endsWithWords) added.push({ at: from, beginsWithWords });
   });
   return added;

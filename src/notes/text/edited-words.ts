@@ -9,7 +9,8 @@ import type { TextRange } from './text-range.ts';
  * between runtimes.
  */
 const letters = '[0-9A-Za-z\\u00c0-\\u1fff\\uac00-\\ud7a3]*';
-const [wordEnd, wordStart] = [new RegExp(`${letters}$`), new RegExp(`^${letters}`)];
+const wordEnd = new RegExp(`${letters}$`);
+const wordStart = new RegExp(`^${letters}`);
 const maxLetters = 30;
 
 /** Whether `changes` is in or next to a word of `text` that one of the `missed` edits, which led to that text, has changed. */

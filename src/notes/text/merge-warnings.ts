@@ -175,7 +175,8 @@ function placeAfter(
     keptLength += Math.max(0, Math.min(end, from + length) - Math.max(start, from));
   });
   if (keptLength === 0) return null;
-  const [from, to] = [changes.mapPos(start, 1), changes.mapPos(end, -1)];
+  const from = changes.mapPos(start, 1);
+  const to = changes.mapPos(end, -1);
   const typedOn = sentenceEnd.test(text.slice(-2)) ? undefined : insertions.find((each) => each.from === to);
   return { from, to: to + (typedOn?.text.split('\n', 1)[0]?.length ?? 0) };
 }

@@ -50,7 +50,8 @@ function bestMatch(sought: readonly Sentence[], runs: readonly (readonly Sentenc
   for (const run of runs) {
     const hits = run.map((each) => each.words.filter((one) => known.has(one)).length);
     const count = Math.min(sought.length, run.length);
-    let [shared, length] = [0, 0];
+    let shared = 0;
+    let length = 0;
     for (const [i, { to, words: own }] of run.entries()) {
       shared += (hits[i] ?? 0) - (hits[i - count] ?? 0);
       length += own.length - (run[i - count]?.words.length ?? 0);

@@ -20,7 +20,8 @@ export async function linkAttachments(
   only?: ReadonlySet<string>,
 ): Promise<void> {
   if (only?.size === 0) return;
-  const [source, target] = [join(from, 'attachments'), join(to, 'attachments')];
+  const source = join(from, 'attachments');
+  const target = join(to, 'attachments');
   try {
     const present = await listIfPresent(source, files);
     const names = present.filter((name) => only?.has(name) ?? isAttachmentName(name));

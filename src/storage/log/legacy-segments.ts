@@ -34,6 +34,7 @@ export function readLegacyHeader(bytes: Uint8Array): HeaderReadResult {
   if (header.toString('latin1', 0, 8) !== 'RAFTLOG\n' || header.readUInt32LE(8) !== 2) {
     return { type: 'bad', reason: 'the file has another type' };
   }
-  const [number, salt] = [header.readUInt32LE(12), header.readUInt32LE(16)];
+  const number = header.readUInt32LE(12);
+  const salt = header.readUInt32LE(16);
   return { type: 'header', header: { number, salt, previousCheck: header.readUInt32LE(24) } };
 }

@@ -71,7 +71,8 @@ export function readRecords(image: SegmentImage, { start, end }: SegmentFrame, r
       case recordKinds.hardState: {
         const vote = view.getUint16(at + 1, true);
         const votedFor = vote === 0 ? null : memberNumbered(image, vote - 1);
-        const [epoch, term] = [view.getFloat64(at + 3, true), asTerm(view.getFloat64(at + 11, true))];
+        const epoch = view.getFloat64(at + 3, true);
+        const term = asTerm(view.getFloat64(at + 11, true));
         reader.hardState({ epoch, term, votedFor, commitIndex: index(at + 19) });
         at += 27;
         break;

@@ -50,7 +50,8 @@ export class StoredEntries implements EntryRun {
     const parts = this.#parts
       .filter((part) => part.from < to && part.from + part.count > from)
       .map(({ image, offsets, count, from: start }): Part => {
-        const [first, end] = [Math.max(from - start, 0), Math.min(to - start, count)];
+        const first = Math.max(from - start, 0);
+        const end = Math.min(to - start, count);
         return { image, offsets: offsets.subarray(first, end), count: end - first, from: start + first - from };
       });
     return new StoredEntries(this.#indexBefore + from, parts);

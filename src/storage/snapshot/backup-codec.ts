@@ -128,7 +128,8 @@ class AgeCodec implements BackupCodec {
 
   #load(): Promise<{ readonly encrypter: Encrypter; readonly decrypter: Decrypter }> {
     this.#ciphers ??= import('age-encryption').then(async (age) => {
-      const [encrypter, decrypter] = [new age.Encrypter(), new age.Decrypter()];
+      const encrypter = new age.Encrypter();
+      const decrypter = new age.Decrypter();
       encrypter.addRecipient(await age.identityToRecipient(this.#key));
       decrypter.addIdentity(this.#key);
       // Identities are tried in order, so this one is only asked if the header is intact and the key does not fit.

@@ -59,7 +59,8 @@ export function applySnapshotChanges(base: Buffer, changes: Buffer, maxBytes: nu
 function* partsOf(base: Buffer, changes: Buffer): Generator<Buffer | null, void, void> {
   for (let at = 0; at < changes.length;) {
     if (at + stepBytes > changes.length) return yield null;
-    const [from, length] = [changes.readUInt32LE(at), changes.readUInt32LE(at + 4)];
+    const from = changes.readUInt32LE(at);
+    const length = changes.readUInt32LE(at + 4);
     at += stepBytes;
     const part = from === insertMark ? changes.subarray(at, at + length) : base.subarray(from, from + length);
     if (from === insertMark) at += length;

@@ -265,7 +265,8 @@ async function* storedChunks(
 
 /** Returns an allocator that alternates between two buffers, because the previous chunk is still in use. */
 function twoBuffers(): (length: number) => Buffer {
-  let [now, before] = [Buffer.alloc(0), Buffer.alloc(0)];
+  let now = Buffer.alloc(0);
+  let before = Buffer.alloc(0);
   return (length) => {
     [now, before] = [before.length < length ? Buffer.allocUnsafe(length) : before, now];
     return now.subarray(0, length);

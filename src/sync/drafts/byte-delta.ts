@@ -36,7 +36,8 @@ export function encodeDelta(bytes: Uint8Array, earlier: Uint8Array): Uint8Array 
 
 /** The reverse of `encodeDelta`. Returns null if the delta is damaged, or the result is longer than `limit`. */
 export function applyDelta(earlier: Uint8Array, delta: Uint8Array, limit: number): Uint8Array | null {
-  const [parts, bytes] = [new ByteReader(delta), new ByteWriter()];
+  const parts = new ByteReader(delta);
+  const bytes = new ByteWriter();
   try {
     while (!parts.atEnd && bytes.length <= limit) {
       bytes.bytes(parts.bytes(parts.number()));

@@ -12,7 +12,8 @@ const noLine: TaggedLine = { text: '', tags: [] };
  */
 export function changedBy(before: StampedNote, after: StampedNote): (EditorId | null)[] {
   const old = new Map(stampedLinesOf(before).map((line) => [line.id, line]));
-  const [oldTags, tags] = [taggedById(before), taggedById(after)];
+  const oldTags = taggedById(before);
+  const tags = taggedById(after);
   const keepsWords = (id: LineId): boolean => differOnlyInTags(oldTags.get(id) ?? noLine, tags.get(id) ?? noLine);
   const editors = new Set<EditorId | null>();
   if (after.title.text !== before.title.text) editors.add(after.title.edit?.editor ?? null);
@@ -59,7 +60,8 @@ export function hasRetaggedWriting(version: StampedNote, theirs: StampedNote): b
     ({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.vector, stamp),
   );
   if (retagged.length === 0) return false;
-  const [tags, theirTags] = [taggedById(version), taggedById(theirs)];
+  const tags = taggedById(version);
+  const theirTags = taggedById(theirs);
   const seen = version.earlier.filter(({ stamp }) => hasSeen(theirs.vector, stamp));
   return retagged.some(({ id }) => {
     const earlier = seen.filter((line) => line.id === id).flatMap(({ text }) => taggedLines([text]));

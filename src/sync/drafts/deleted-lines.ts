@@ -12,7 +12,8 @@ const searchedEdits = 1_000;
 
 /** Returns the lines that were recently deleted from a committed note. */
 export function recentlyDeletedLines(notes: Pick<NotesState, 'find' | 'document'>, note: NoteId): Set<string> {
-  const [past, present] = [notes.find(note)?.past() ?? null, notes.document(note)];
+  const past = notes.find(note)?.past() ?? null;
+  const present = notes.document(note);
   if (past === null || present === null) return new Set();
   const edits = notes.find(note)?.history(Math.max(0, present.version - searchedEdits)) ?? [];
   return new Set([...lostInRevisions(past), ...lostInEdits(edits, present.text)]);

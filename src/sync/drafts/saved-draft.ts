@@ -55,7 +55,8 @@ export function changesInRecord(record: Uint8Array): ChangeSet[] {
 
 /** Returns null if the record is damaged, or needs an earlier version and there is none. */
 export function applyRecord(version: StampedNote | null, record: Uint8Array): StampedNote | null {
-  const [kind, bytes] = [record[0], record.subarray(1)];
+  const kind = record[0];
+  const bytes = record.subarray(1);
   if (kind === kinds.whole) return decodeDraft(bytes);
   if (version === null) return null;
   if (kind === kinds.steps) return parseRows(bytes)?.reduce(afterRow, version) ?? null;

@@ -58,7 +58,8 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
   const isCurrent = ({ id, stamp }: EarlierLine): boolean =>
     sameStamp(stamp, sharedStep) || current.some((line) => line.id === id && sameStamp(line.stamp, stamp));
   const corrected = (line: EarlierLine): EarlierLine => {
-    const [sides, next] = [contested.get(line.id), successors.get(line.id)];
+    const sides = contested.get(line.id);
+    const next = successors.get(line.id);
     if (sides === undefined || !hasSeen(theirs.vector, line.stamp)) return line;
     if (next !== undefined && !isShared(line.stamp)) return { ...line, until: next.stamp, replacedBy: next.edit };
     return looksUndone(line, sides) && !isCurrent(line) ? { ...line, until: sharedStep } : line;
@@ -73,7 +74,8 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
 
 function contestedLines(own: StampedNote, theirs: StampedNote): Map<LineId, ContestedLine> {
   const byId = (side: StampedNote) => new Map(stampedLinesOf(side).map((line) => [line.id, line]));
-  const [ownLines, theirLines] = [byId(own), byId(theirs)];
+  const ownLines = byId(own);
+  const theirLines = byId(theirs);
   const isNewsTo = ({ vector }: StampedNote, line: StampedLine | undefined): boolean =>
     line === undefined || !hasSeen(vector, line.stamp);
   const contested = new Map<LineId, ContestedLine>();

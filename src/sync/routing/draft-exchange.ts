@@ -204,7 +204,8 @@ export class DraftExchange {
       if (draft.waiting.sentEdit !== null) this.#drafts.takeWaiting({ open, draft });
       draft.offeredToSequencer();
     }
-    const [{ parent }, version] = [this.#neighbourhood, this.#drafts.newest(note)];
+    const { parent } = this.#neighbourhood;
+    const version = this.#drafts.newest(note);
     if (this.#versionsLeft === 0) return void this.#toOffer.add(note);
     this.#toOffer.delete(note);
     if (parent === null || version === null || !this.#mayAsk(note, versionId(version.vector))) return;
@@ -234,7 +235,8 @@ export class DraftExchange {
   #mergeHeld(note: NoteId): void {
     if (this.#drafts.isMerging(note)) return this.#parts.wantsTick();
     const held = this.#held.get(note) ?? new Map<Writer, StampedNote>();
-    const [own, nowMs] = [this.#drafts.newest(note), this.#parts.host.now()];
+    const own = this.#drafts.newest(note);
+    const nowMs = this.#parts.host.now();
     // Check every version before merging any, because a merge would count as typing.
     const ready = [...held].filter(
       ([writer, version]) =>
@@ -342,7 +344,8 @@ export class DraftExchange {
     const openDraft = this.#draftAt(note, step.base);
     if (openDraft?.draft.needsMergeWith(step) === true) return this.writeAlone(openDraft.open);
     if (openDraft !== null && this.#apply(openDraft, step)) return this.advance(openDraft.open);
-    const [{ parent }, own] = [this.#neighbourhood, this.#drafts.newest(note)];
+    const { parent } = this.#neighbourhood;
+    const own = this.#drafts.newest(note);
     if (own !== null && hasSeen(own.vector, step)) return;
     if (openDraft?.draft.awaitsSequencer === true) this.#offer(note);
     else if (parent !== null && this.#mayAsk(note, null))

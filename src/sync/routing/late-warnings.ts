@@ -125,7 +125,8 @@ export class LateWarnings {
 
   #warnInLog(note: NoteId, late: LateEdits, attempt: number): void {
     const { notes } = this.#parts;
-    const [reviewed, version] = [notes.find(note)?.stamped() ?? null, notes.document(note)?.version];
+    const reviewed = notes.find(note)?.stamped() ?? null;
+    const version = notes.document(note)?.version;
     if (reviewed === null || version === undefined) return;
     this.#findWarnings(note, reviewed, late, (review) => {
       const ids = review.warnings.map(({ id }) => id);

@@ -40,7 +40,8 @@ function lastLoggedEditor(
   for (const { editor, changes } of edits.toReversed()) {
     const back = ChangeSet.fromJSON(changes).invertedDesc;
     if (editor !== self && back.touchesRange(from, to) !== false) return editor;
-    [from, to] = [back.mapPos(from, -1), back.mapPos(to, 1)];
+    from = back.mapPos(from, -1);
+    to = back.mapPos(to, 1);
   }
   return undefined;
 }

@@ -96,7 +96,8 @@ export class Neighbourhood {
 
   /** Picks the best place in the tree. Returns true if the path to the sequencer has changed. */
   arrange(test: ParentPredicate, forwardAfterMs: number): boolean {
-    const [before, place] = [this.#place, this.neighbours.place(this.parent, test)];
+    const before = this.#place;
+    const place = this.neighbours.place(this.parent, test);
     const forwarder = this.neighbours.forwarder(forwardAfterMs);
     const isNewForwarder = forwarder !== this.#forwarder;
     this.#participation = { type: 'placed', place };
@@ -163,7 +164,8 @@ export class Neighbourhood {
 
   /** Returns the notes whose version differs on the neighbour, and those that only this laptop has. */
   differences(groups: readonly number[], notes: readonly ListedNote[]): { other: NoteId[]; onlyHere: NoteId[] } {
-    const [differing, theirs] = [new Set(groups), new Set(notes.map(({ note }) => note))];
+    const differing = new Set(groups);
+    const theirs = new Set(notes.map(({ note }) => note));
     const state = this.#parts.notes;
     const isWanted = ({ note, id }: ListedNote): boolean => {
       const own = this.#idOf(note);

@@ -157,7 +157,9 @@ export class OutboxWriter {
     const cached = (): void => early.splice(0).forEach((effect) => effect());
     const write = { found: this.#found, records, cached };
     this.#writing = this.#changed;
-    [this.#afterCurrent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
+    this.#afterCurrent = this.#afterNext;
+    this.#afterNext = [];
+    this.#found = [];
     this.#changed = new Map(); // after `clear`, V8 would keep the entries until it collects the whole heap
     return write;
   }

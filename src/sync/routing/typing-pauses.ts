@@ -58,7 +58,8 @@ export class TypingPauses {
     }
     const isTyping =
       previous === null || wasTyped(previous.vectors[0], theirs.vector) || wasTyped(previous.vectors[1], own.vector);
-    const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];
+    const sinceMs = previous?.sinceMs ?? nowMs;
+    const typedAtMs = isTyping ? nowMs : previous.typedAtMs;
     this.#waits.set(key, {
       overlap,
       check,

@@ -60,7 +60,8 @@ export function hasBlendedWords(edits: RebasedEdits, present: Text): boolean {
 function blendsOf({ base, own, theirs, rebased }: RebasedEdits, present: Text): Blend[] {
   const contested = wordsReplacedByBoth(theirs, own.changes, base);
   if (contested.length === 0) return [];
-  const [ofTheirs, ofOwn] = [applyChanges(theirs, base), applyChanges(own.changes, base)];
+  const ofTheirs = applyChanges(theirs, base);
+  const ofOwn = applyChanges(own.changes, base);
   const blends = contested.map((words) => {
     const read = (changes: ChangeSet, text: Text): string =>
       text.sliceString(changes.mapPos(words.from, -1), changes.mapPos(words.to, 1));
@@ -82,7 +83,8 @@ function blendsOf({ base, own, theirs, rebased }: RebasedEdits, present: Text): 
 
 /** An editor sends its original edits again with each batch, but they need only one conflict. */
 function isInConflict({ from, to }: TextRange, text: Text): boolean {
-  const [above, below] = [Math.max(1, text.lineAt(from).number - 1), Math.min(text.lines, text.lineAt(to).number + 1)];
+  const above = Math.max(1, text.lineAt(from).number - 1);
+  const below = Math.min(text.lines, text.lineAt(to).number + 1);
   return [...text.iterLines(above, below + 1)].some(isConflictHeading);
 }
 

@@ -46,7 +46,10 @@ function replayUntilGap(records: NumberedRecords): { version: StampedNote | null
   for (const [number, record] of records) {
     const next: StampedNote | null = applyRecord(rest.length === 0 && records.has(number - 1) ? version : null, record);
     if (next === null) rest.push(record);
-    else [version, rest] = [next, []];
+    else {
+      version = next;
+      rest = [];
+    }
   }
   return { version, rest };
 }

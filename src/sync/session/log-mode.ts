@@ -152,9 +152,11 @@ export class LogMode {
   /** Like `isDisturbedBy`, for all the edits that a snapshot has skipped. Call this before `caughtUp`. */
   isDisturbedByAny(missed: readonly AcceptedEdit[], disturbs: Interference): boolean {
     const { waiting, confirmed } = this.#state;
-    let [pending, text]: [readonly Edit[], Text] = [waiting.edits, confirmed];
+    let pending: readonly Edit[] = waiting.edits;
+    let text: Text = confirmed;
     for (const edit of missed) {
-      const [own, changes] = [asOneEdit(pending), parseChanges(edit.changes, text.length)];
+      const own = asOneEdit(pending);
+      const changes = parseChanges(edit.changes, text.length);
       if (own === null || changes === null || own.changes.length !== text.length) return false;
       if (edit.editor === waiting.editor && edit.sequence === waiting.sentEdit?.sequence) pending = pending.slice(1);
       else if (disturbs(changes, own, text)) return true;

@@ -181,7 +181,10 @@ export class PendingCommands {
     const sent = this.#inFlight !== null && isTextCommand(this.#inFlight) ? this.#inFlight : null;
     const commands = this.#commands.filter(isTextCommand);
     this.#commands = this.#commands.filter((each) => !isTextCommand(each));
-    if (sent !== null) [this.#inFlight, this.#isUnsent] = [null, false];
+    if (sent !== null) {
+      this.#inFlight = null;
+      this.#isUnsent = false;
+    }
     return { commands, sent };
   }
 
@@ -241,7 +244,8 @@ export class PendingCommands {
    * local text.
    */
   replaced(merge: Edit): Edit {
-    [this.#inFlight, this.#isUnsent] = [null, false];
+    this.#inFlight = null;
+    this.#isUnsent = false;
     return this.#rebase(merge);
   }
 

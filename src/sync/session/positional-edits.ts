@@ -53,7 +53,8 @@ export class PositionalEdits {
     const arrived = missed.some(isSent) ? edits.splice(0, 1) : [];
     const start = arrived.reduce((text, { changes }) => applyChanges(changes, text), base);
 
-    let [theirs, length] = [ChangeSet.empty(start.length), base.length];
+    let theirs = ChangeSet.empty(start.length);
+    let length = base.length;
     let inFlight: readonly Edit[] = arrived;
     for (const edit of missed) {
       const changes = parseChanges(edit.changes, length);

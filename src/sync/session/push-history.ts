@@ -79,7 +79,8 @@ export class PushHistory {
   /** Returns null if the push has missed nothing, or cannot be reviewed. Only `unseenMs` depends on `nowMs`. */
   crossed({ version: pushedAt, updates, original, typedAtMs }: ClientPush, nowMs = 0): CrossedPush | null {
     const version = original?.version ?? pushedAt;
-    const [at, clientId] = [version - this.#start.version, updates[0]?.clientId];
+    const at = version - this.#start.version;
+    const clientId = updates[0]?.clientId;
     if (clientId === undefined || at < 0 || at > this.#updates.length) return null;
     const length = this.#updates[at - 1]?.changes.newLength ?? this.#start.text.length;
     const back = original?.back === undefined ? null : parseChanges(original.back, length);
@@ -93,7 +94,8 @@ export class PushHistory {
 
   editsOf({ clientId, version, back, changes, continues, unseenMs }: CrossedPush): LateEdits | null {
     if (version < this.#start.version) return null;
-    const [before, known] = [this.#updates.slice(0, version - this.#start.version), this.#textAt(version)];
+    const before = this.#updates.slice(0, version - this.#start.version);
+    const known = this.#textAt(version);
     if (back !== null && !keepsSurrogatePairs(back, known)) return null;
     const base = back === null ? known : applyChanges(back, known);
     if (!keepsSurrogatePairs(changes, base)) return null;
@@ -126,7 +128,8 @@ export class PushHistory {
     const ofOthers = back === null ? [] : [{ clientId: null, changes: back.invertedDesc }];
     return [...ofOthers, ...since].some((update) => {
       const isShared = ({ from, to }: (typeof own)[number]): boolean => {
-        const [start, end] = [update.changes.mapPos(from, 1), update.changes.mapPos(to, -1)];
+        const start = update.changes.mapPos(from, 1);
+        const end = update.changes.mapPos(to, -1);
         return end - start < to - from;
       };
       if (update.clientId !== clientId && own.some(isShared)) return true;

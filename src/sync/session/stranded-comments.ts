@@ -75,7 +75,8 @@ function runsAtEdges(line: Line): TextRange[] {
   const markerLength = splitMarker(bare.text).marker.join('').length;
   const runs = Map.groupBy(bare.marks, ({ from }) => bare.positionOf(from));
   return [...runs].flatMap(([position, marks]) => {
-    const [first, last] = [marks[0], marks.at(-1)];
+    const first = marks[0];
+    const last = marks.at(-1);
     if (first === undefined || last === undefined || !marks.some(namesThread)) return [];
     // Passages often run to the end of the line. Skip that case to avoid parsing the note for an ordinary comment.
     const isAtEnd = position === bare.text.length && first.type !== 'end';

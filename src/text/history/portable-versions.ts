@@ -81,18 +81,26 @@ export function* placeVersions(
 
   const placed: CarriedVersion[] = [];
   const places = new Set<number>();
-  let [place, text, length] = [0, textBefore(0), 0];
+  let place = 0;
+  let text = textBefore(0);
+  let length = 0;
   for (const [i, version] of versions.entries()) {
     yield;
     const isFull = placed.length === carriedVersionLimits.versions || places.size === carriedVersionLimits.places;
     if (isFull || length > maxBatchLength) return { placed, next: i };
     const same = positions.get(originKey(version))?.find((at) => at >= place && own[at]?.after.eq(version.after));
-    if (same !== undefined) [place, text] = [same + 1, textBefore(same + 1)];
+    if (same !== undefined) {
+      place = same + 1;
+      text = textBefore(same + 1);
+    }
     if (same !== undefined || i < from) continue;
 
     const ahead = arrivals.filter(({ at }) => at >= place);
     const wanted = (ahead.find(({ atMs }) => atMs >= version.atMs) ?? ahead.at(-1))?.at ?? place;
-    if (wanted !== place) [place, text] = [wanted, textBefore(wanted)];
+    if (wanted !== place) {
+      place = wanted;
+      text = textBefore(wanted);
+    }
     if (text.eq(version.after)) continue;
     const { atMs, durationMs, isRestore, authors } = version;
     const splices = splicesTo(version, text);

@@ -89,11 +89,13 @@ function followsLine({ from, insert }: LineChange, base: Text): boolean {
 function lineChanges(base: Text, text: Text): LineChange[] {
   const changes: LineChange[] = [];
   changeBetweenTexts(base, text).iterChanges((from, to, _fromB, _toB, insert) => {
-    const [first, last] = [base.lineAt(from), base.lineAt(to)];
+    const first = base.lineAt(from);
+    const last = base.lineAt(to);
     // A change of whole lines includes one line break, which does not change the line on its other side.
     const followsFirst = from === first.to && to === last.to && insert.line(1).length === 0;
     const precedesLast = from === first.from && to === last.from && insert.line(insert.lines).length === 0;
-    const [start, end] = [first.number + Number(followsFirst), last.number - Number(precedesLast && !followsFirst)];
+    const start = first.number + Number(followsFirst);
+    const end = last.number - Number(precedesLast && !followsFirst);
     changes.push({ from, to, insert, lines: Array.from({ length: end - start + 1 }, (_, i) => start + i) });
   }, true);
   return changes;

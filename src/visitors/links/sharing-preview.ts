@@ -121,7 +121,8 @@ async function afterRenaming(parts: SharingPreviewParts, from: string, to: strin
 async function afterUndo(parts: SharingPreviewParts, change: string): Promise<NoteAfterStep[]> {
   const notes: NoteAfterStep[] = [];
   for (const { note, before, after } of parts.tagEditor.previewUndo(change)) {
-    const [had, has] = [await tagsOf(parts, before), await tagsOf(parts, after)];
+    const had = await tagsOf(parts, before);
+    const has = await tagsOf(parts, after);
     const gained = has.filter((tag) => !had.includes(tag));
     notes.push(...changed(parts, note, gained));
   }

@@ -83,7 +83,8 @@ export class VisitorEdits {
       if (session === null) throw refusalError(refusedEdit('stale-document'));
       const changes = session.preview(epoch, version, updates);
       if (typeof changes === 'string') throw refusalError(refusedEdit(changes));
-      const [before, reviewedVersion] = [session.text, session.position().version];
+      const before = session.text;
+      const reviewedVersion = session.position().version;
       const rules = {
         tags: [templateTag, ...new Set(sharing.links.forTags().map(({ tag }) => tag))],
         attachments: new Set([

@@ -176,11 +176,13 @@ export class VisitorEvents {
     const all = await view.parts.attachments.lines();
     const shared = await view.attachments();
     const isSent = ({ name }: FileLine): boolean => due.has(name) && shared.has(name);
-    const [images, files] = [all.images.filter(isSent), all.files.filter(isSent)];
+    const images = all.images.filter(isSent);
+    const files = all.files.filter(isSent);
     const sent = new Set([...images, ...files].map(({ name }) => name));
     const deleted = [...due].filter((name) => !sent.has(name) && view.listedAttachments.delete(name));
     for (const name of due) if (shared.has(name)) view.listedAttachments.add(name);
-    const [goneImages, goneFiles] = [deleted.filter(isImageName), deleted.filter((name) => !isImageName(name))];
+    const goneImages = deleted.filter(isImageName);
+    const goneFiles = deleted.filter((name) => !isImageName(name));
     return [
       ...(images.length + goneImages.length > 0 ? [notification('images', { images, deleted: goneImages })] : []),
       ...(files.length + goneFiles.length > 0 ? [notification('files', { files, deleted: goneFiles })] : []),

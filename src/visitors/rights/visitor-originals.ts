@@ -40,7 +40,8 @@ export class VisitorOriginals {
   /** Returns a function to call with each version that the visitor is sent from now on. */
   opened(link: ShareLink, session: LocalNote, round: number): (version: number) => void {
     const ofNote = this.#shown.getOrInsertComputed(session, () => new WeakMap());
-    const [known, { epoch, version: from }] = [ofNote.get(link), session.position()];
+    const known = ofNote.get(link);
+    const { epoch, version: from } = session.position();
     const shown =
       known?.round === round && known.epoch === epoch ? known : { round, epoch, oldestQuotable: from, ranges: [] };
     ofNote.set(link, shown);

@@ -48,7 +48,8 @@ export class PolledSockets {
     const ofAddress = [...this.#sockets.values()].filter((socket) => socket.address === address);
     if (this.#sockets.size >= connectionLimits.all || ofAddress.length >= connectionLimits.ofAddress)
       return void response.writeHead(tooManyConnections).end();
-    const [token, socket] = [randomBytes(16).toString('hex'), new PolledSocket(address)];
+    const token = randomBytes(16).toString('hex');
+    const socket = new PolledSocket(address);
     this.#sockets.set(token, socket);
     void socket.ended.then(() => this.#sockets.delete(token));
     this.#admit(socket, linkId);

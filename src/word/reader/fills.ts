@@ -7,7 +7,8 @@ export type Fill = string | undefined;
 
 /** A picture, a pattern or a theme colour. */
 export const unknownFill = 'unknown';
-export const [black, white] = ['000000', 'ffffff'];
+export const black = '000000';
+export const white = 'ffffff';
 
 const namedColours = new Map(
   Object.entries({ black, white, red: 'ff0000', green: '00ff00', blue: '0000ff', yellow: 'ffff00', bg1: white }),

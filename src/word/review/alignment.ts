@@ -19,10 +19,12 @@ export class TextAlignment {
     this.#file = withoutAddedTitle(file, note);
     this.#note = note;
     this.#positions = new Int32Array(this.#file.length).fill(unmatched);
-    let [from, target] = [0, 0];
+    let from = 0;
+    let target = 0;
     for (const { fromA, toA, toB } of wordDifferences(this.#file, note.text)) {
       this.#match({ from, to: fromA }, target);
-      [from, target] = [toA, toB];
+      from = toA;
+      target = toB;
     }
     this.#match({ from, to: this.#file.length }, target);
     this.#matchMovedLines();
@@ -44,7 +46,8 @@ export class TextAlignment {
   nearest({ from, to }: TextRange): TextRange {
     const isMatched = (position: number): boolean => position !== unmatched && this.#note.text[position] !== '\n';
     const inner = this.#positions.subarray(from, to);
-    const [first, last] = [inner.find(isMatched), inner.findLast(isMatched)];
+    const first = inner.find(isMatched);
+    const last = inner.findLast(isMatched);
     if (first !== undefined && last !== undefined) return { from: Math.min(first, last), to: last + 1 };
     const after = (this.#positions.subarray(0, from).findLast(isMatched) ?? 0) + 1;
     return { from: after, to: after };

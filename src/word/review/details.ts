@@ -16,7 +16,8 @@ interface CharacterDetails {
   readonly address?: string | null | undefined;
 }
 
-const [firstSign, signCount] = [0xf0000, 0x20000];
+const firstSign = 0xf0000;
+const signCount = 0x20000;
 const signs = /[\u{f0000}-\u{10ffff}]/gu;
 
 export class ComparedDetails {

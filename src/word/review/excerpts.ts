@@ -19,7 +19,8 @@ interface ExcerptExtent extends TextRange {
 
 export function noteExcerptAround(note: NoteText, edit: Splice): NoteExcerpt {
   const { source, parsed } = note;
-  const [first, last] = [blocksAt(parsed.tree, edit.from), blocksAt(parsed.tree, edit.to)];
+  const first = blocksAt(parsed.tree, edit.from);
+  const last = blocksAt(parsed.tree, edit.to);
   const { from, to, prefix } =
     inlineExtent(first, edit) ?? rowsExtent(first, last, source) ?? blocksExtent(first, last, edit);
   const definitions = source.slice(from, to).includes('[') ? note.definitions : [];
@@ -44,7 +45,8 @@ function inlineExtent(nodes: readonly SyntaxNode[], edit: Splice): ExcerptExtent
  * take quadratic time.
  */
 function rowsExtent(first: readonly SyntaxNode[], last: readonly SyntaxNode[], source: string): ExcerptExtent | null {
-  const [top, bottom] = [first.at(-2), last.at(-2)];
+  const top = first.at(-2);
+  const bottom = last.at(-2);
   if (top?.name !== 'TableRow' || bottom?.name !== 'TableRow') return null;
   const header = source.slice(top.parent?.from, top.parent?.getChild('TableRow')?.from);
   return { from: top.from, to: (bottom.nextSibling ?? bottom).to, prefix: header };

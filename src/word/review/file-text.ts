@@ -58,11 +58,13 @@ export function fileTextOf(segments: readonly FileSegment[]): FileText {
   const runs: (Run | null)[] = [];
   const changes: TrackedChange[] = [];
   const passages = new Map<string, TextRange>();
-  let [text, accepted] = ['', ''];
+  let text = '';
+  let accepted = '';
   let role: LineRole = { type: 'paragraph' };
   let changeEnd = 0;
   for (const [index, segment] of segments.entries()) {
-    const [from, acceptedFrom] = [text.length, accepted.length];
+    const from = text.length;
+    const acceptedFrom = accepted.length;
     const by = editorOf(segment);
     if (by !== undefined && index >= changeEnd) {
       changeEnd = endOfChange(segments, index, by);
@@ -140,7 +142,8 @@ export const editorOf = ({ inserted, deleted }: Segment): Attribution | undefine
 function endOfChange(segments: readonly Segment[], start: number, { author }: Attribution): number {
   let end = start;
   let isInNewLine = false;
-  let [gap, hasOthers] = ['', false];
+  let gap = '';
+  let hasOthers = false;
   for (let index = start, segment = segments[index]; segment !== undefined; segment = segments[++index]) {
     if (segment.type === 'anchor') continue;
     const isOwn = editorOf(segment)?.author === author;
@@ -148,7 +151,9 @@ function endOfChange(segments: readonly Segment[], start: number, { author }: At
       isInNewLine = isOwn && segment.inserted !== undefined;
     if (isOwn || isInNewLine) {
       if (hasOthers && (gap !== '' || !segment.inserted || !segments[end - 1]?.inserted)) break;
-      [end, gap, hasOthers] = [index + 1, '', false];
+      end = index + 1;
+      gap = '';
+      hasOthers = false;
     } else if (segment.inserted !== undefined) hasOthers = true;
     else {
       gap += segmentText(segment);

@@ -103,7 +103,8 @@ export class KnownThreads {
   decidedLike({ segments, by }: FileEdit, [prefix, suffix]: readonly [string, string]): KnownThread[] {
     const textWithout = (side: 'inserted' | 'deleted'): string =>
       segments.map((segment) => (segment[side] ? '' : segmentText(segment))).join('');
-    const [deleted, inserted] = [textWithout('inserted'), textWithout('deleted')];
+    const deleted = textWithout('inserted');
+    const inserted = textWithout('deleted');
     const neighbours = [lettersOf(prefix).slice(-neighbourLength), lettersOf(suffix).slice(0, neighbourLength)].filter(
       Boolean,
     );

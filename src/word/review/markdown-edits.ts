@@ -43,7 +43,8 @@ export class MarkdownEdits {
   #translate(change: TrackedChange, range: TextRange): Splice | null {
     const { text, characters, source } = this.#note;
     const { runs, lines } = splitIntoLines(replacementOf(change));
-    const [first, last] = [characters[range.from - 1]?.block, characters[range.to - 1]?.block];
+    const first = characters[range.from - 1]?.block;
+    const last = characters[range.to - 1]?.block;
     if (first === undefined || last === undefined) return this.#linesAtTop(lines);
     if (change.newRole !== undefined) {
       const { line, textFrom } = lineMarksAt(this.#state, first.from);
@@ -95,7 +96,8 @@ export class MarkdownEdits {
   #replaceBlocks(first: SyntaxNode, last: SyntaxNode, insert: string): Splice {
     const { source, characters } = this.#note;
     const { line, textFrom } = lineMarksAt(this.#state, first.from);
-    const [{ from }, { to }] = [line, this.#state.doc.lineAt(last.to)];
+    const { from } = line;
+    const { to } = this.#state.doc.lineAt(last.to);
     if (insert !== '') return { from, to, insert };
     const [before = ''] = /\n(?:[ >]*\n)*$/.exec(source.slice(Math.max(0, from - 100), from)) ?? [];
     const [after = ''] = /^\n(?:[ >]*\n)*(?=.)/.exec(source.slice(to)) ?? [];
@@ -136,7 +138,8 @@ export class MarkdownEdits {
 
     const { changes, doc } = rewrite;
     if (doc.eq(state.doc)) return null;
-    let [from, to] = [Infinity, 0];
+    let from = Infinity;
+    let to = 0;
     changes.iterChangedRanges((start, end) => ([from, to] = [Math.min(from, start), end]));
     const replacement = doc.sliceString(from, to + doc.length - state.doc.length);
     return { from: excerpt.from + from, to: excerpt.from + to, insert: replacement };

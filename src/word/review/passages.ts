@@ -83,7 +83,8 @@ export class ReviewPassages {
       while (letter.test(text.charAt(position - 1)) && letter.test(text.charAt(position))) position += step;
       return position;
     };
-    const [start, end] = [wordEdge(from, -1), wordEdge(to, 1)];
+    const start = wordEdge(from, -1);
+    const end = wordEdge(to, 1);
     const previous = Math.max(0, text.slice(0, start).trimEnd().length - 1);
     const next = Math.min(text.length, end + text.slice(end).search(/\S|$/) + 1);
     const followsPunctuation = /\p{P}/u.test(text.charAt(previous));

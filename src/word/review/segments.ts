@@ -111,7 +111,8 @@ function wordsAndSpaces(span: WordSpan): WordSpan[] {
  */
 function trimmed(spans: readonly WordSpan[]): Segment[] {
   const isWord = (span: WordSpan): boolean => isOriginal(span) && !isBlankRun(span.run) && span.isLabel !== true;
-  const [first, last] = [spans.findIndex(isWord), spans.findLastIndex(isWord)];
+  const first = spans.findIndex(isWord);
+  const last = spans.findLastIndex(isWord);
   const segments = spans.map((span): Segment => (span.type === 'split' ? { ...span, type: 'line' } : span));
   return segments.flatMap((segment, index) => {
     const isSpace = segment.type === 'run' && segment.inserted === undefined && isBlankRun(segment.run);

@@ -22,7 +22,8 @@ export function threadMarks(
   const ends: Splice[] = [];
   for (const thread of threads) {
     const { id, passage, comments } = thread;
-    const [from, to] = [bare.sourceOf(passage.from), bare.sourceOf(passage.to - 1) + 1];
+    const from = bare.sourceOf(passage.from);
+    const to = bare.sourceOf(passage.to - 1) + 1;
     if (passage.from === passage.to) {
       ends.push({ from, to: from, insert: comments });
       continue;

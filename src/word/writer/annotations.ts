@@ -20,7 +20,8 @@ export class DocumentAnnotations {
 
   add(signature: CommentSignature | null, type: AnnotationType, text: string): Annotation {
     this.#lastId += 1;
-    const [author, time] = [xmlText(signature?.name ?? ''), localTimeOf(signature?.time ?? '')];
+    const author = xmlText(signature?.name ?? '');
+    const time = localTimeOf(signature?.time ?? '');
     for (const fingerprint of fingerprintsOf(type, author, time ?? '', text)) this.fingerprints.add(fingerprint);
     return { id: this.#lastId, author, time };
   }

@@ -60,9 +60,11 @@ function compared(
   suggested: readonly ParagraphPiece[],
   signature: CommentSignature | null,
 ): ParagraphPiece[] {
-  const [all, wanted] = [present.flatMap(unitsOf), suggested.flatMap(unitsOf)];
+  const all = present.flatMap(unitsOf);
+  const wanted = suggested.flatMap(unitsOf);
   const old = all.filter(({ type }) => type !== 'anchor');
-  const [deletion, insertion] = [{ type: 'del', signature } as const, { type: 'ins', signature } as const];
+  const deletion = { type: 'del', signature } as const;
+  const insertion = { type: 'ins', signature } as const;
   const deleted = new Set<ParagraphPiece>();
   /** The key is undefined for an insertion at the very start. */
   const insertedAfter = new Map<ParagraphPiece | undefined, ParagraphPiece[]>();
@@ -85,16 +87,20 @@ function unitsOf(piece: ParagraphPiece): ParagraphPiece[] {
 
 function differencesOf(old: readonly ParagraphPiece[], wanted: readonly ParagraphPiece[]): Difference[] {
   const differences: Difference[] = [];
-  let [a, b] = [0, 0];
+  let a = 0;
+  let b = 0;
   const replaceUpTo = (toA: number, toB: number): void => {
     const adjacent = differences.at(-1)?.toA === a ? differences.pop() : undefined;
     differences.push({ fromA: a, fromB: b, ...adjacent, toA, toB });
-    [a, b] = [toA, toB];
+    a = toA;
+    b = toB;
   };
   const compareLooksUpTo = (end: number): void => {
     while (a < end) {
-      if (lookOf(old[a]) === lookOf(wanted[b])) [a, b] = [a + 1, b + 1];
-      else replaceUpTo(a + 1, b + 1);
+      if (lookOf(old[a]) === lookOf(wanted[b])) {
+        a = a + 1;
+        b = b + 1;
+      } else replaceUpTo(a + 1, b + 1);
     }
   };
   for (const { fromA, toA, toB } of wordDifferences(textOf(old), textOf(wanted))) {

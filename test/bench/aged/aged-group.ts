@@ -99,7 +99,8 @@ export class AgedGroup {
         await sleep(1);
         return (await cpuMs()) - beforeMs;
       };
-      const [recentMs, oldMs] = [new Array<number>(), new Array<number>()];
+      const recentMs = new Array<number>();
+      const oldMs = new Array<number>();
       for (let round = 1; round <= rounds; round += 1) {
         await open(0); // scrolls the list back to its top
         recentMs.push(await open(round));

@@ -83,7 +83,9 @@ export class Team {
     const word = this.#plainWord(note);
     if (word === null) return;
     const { from, passage, line } = word;
-    const [id, by, atMs] = [newThreadId(this.#random.next), names[this.#person]!, this.#atMs];
+    const id = newThreadId(this.#random.next);
+    const by = names[this.#person]!;
+    const atMs = this.#atMs;
     const body = this.#random.chance(0.5) ? this.#prose.sentence() : `"${passage}" → "${this.#prose.words(2)}"`;
     const source = writeComment({ name: by, time: `${new Date(atMs).toISOString().slice(0, 19)}Z`, thread: id }, body);
     const before = this.#textOf(note);

@@ -32,7 +32,8 @@ export async function freezeLeader(members: readonly MemberProcess[], seating: C
   const commits: Promise<{ readonly askedAtMs: number; readonly doneAtMs: number }>[] = [];
   const typeAs = async (member: MemberProcess, person: number): Promise<void> => {
     for (let count = 0; performance.now() < endMs; count++) {
-      const [askedAtMs, letter] = [performance.now(), letterAt(count * people + person)];
+      const askedAtMs = performance.now();
+      const letter = letterAt(count * people + person);
       await typeLetter(member, note, letter, seating === 'one-place' ? null : `${oldText} ${person}:`);
       typed[person]! += letter;
       const committed = member.call('notes.edit', { note, splices: noChange, committed: true, timeoutMs });

@@ -17,7 +17,9 @@ import { WrittenBytes } from './written-bytes.ts';
 const usualPhotoCount = 20;
 const photoBytes = 2.5e6;
 /** Eight hours, with a backup every ten minutes. In each interval, someone types a sentence into each of three notes. */
-const [backupsPerDay, notesPerBackup, wordsPerSentence] = [48, 3, 20];
+const backupsPerDay = 48;
+const notesPerBackup = 3;
+const wordsPerSentence = 20;
 
 export async function backupDay(inputs: Inputs): Promise<BenchResults> {
   const laptops = new Laptops();
@@ -29,7 +31,8 @@ export async function backupDay(inputs: Inputs): Promise<BenchResults> {
 }
 
 async function playDay(laptops: Laptops, inputs: Inputs): Promise<BenchResults> {
-  const [folder, desk] = [await laptops.folder(), await laptops.folder()];
+  const folder = await laptops.folder();
+  const desk = await laptops.folder();
   const restic = await Restic.create(desk);
   const { member: filled, count } = await startWithNotebook(laptops, inputs);
   const photos = await addPhotos(filled, inputs, restic.source);

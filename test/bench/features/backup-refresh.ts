@@ -13,7 +13,8 @@ const usualFileCount = 20;
 
 /** Refreshes the day's automatic backup on the leader of three. That must write no attachment, and cause no election. */
 export const backupRefresh: Feature = async (laptops, inputs) => {
-  const [folder, file] = [await laptops.folder(), join(await laptops.folder(), 'scan.pdf')];
+  const folder = await laptops.folder();
+  const file = join(await laptops.folder(), 'scan.pdf');
   const { member: alone } = await startWithNotebook(laptops, inputs);
   for (let number = 0; number < usualFileCount * inputs.scale; number += 1) {
     await writeFile(file, randomBytes(fileBytes));

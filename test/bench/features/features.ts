@@ -105,7 +105,8 @@ export async function benchFeatures(options: Values<typeof featuresOptions>): Pr
   const seed = options.seed ?? randomInt(1_000_000);
   console.error(`Seed ${seed}`);
   const figures: Record<string, number> = {};
-  const [misses, failures] = [new Array<string>(), new Array<string>()];
+  const misses = new Array<string>();
+  const failures = new Array<string>();
   const meter = new WindowMeter();
   for (const { name, targets, run } of options.parts.flatMap((part) => measurementsOf(part, meter, seed))) {
     try {
@@ -163,7 +164,8 @@ async function measureBothSizes(feature: Feature, seed: number): Promise<BenchRe
   const preparations = [prepare(1), prepare(largeScale)] as const;
   try {
     const trials = await Promise.all(preparations);
-    const [usual, large] = [await measure(trials[0]), await measure(trials[1])];
+    const usual = await measure(trials[0]);
+    const large = await measure(trials[1]);
     return {
       'usual.cpuMs': usual.cpuMs,
       'large.cpuMs': large.cpuMs,

@@ -18,7 +18,8 @@ import {
 } from './trial.ts';
 
 /** The words that Ana and Bo add, which the generated texts never contain. */
-const [anasWord, bosWord] = ['aardvark', 'bobolink'];
+const anasWord = 'aardvark';
+const bosWord = 'bobolink';
 
 export const reunionFeatures = {
   'merge-scattered'(laptops, inputs) {

@@ -23,13 +23,15 @@ function traceOf(random: Random, count: number): Trace {
     { parents: [], agent: 0, patches: [[0, 0, Array.from({ length: lines }, () => 'x').join('\n')]] },
   ];
   const viewOf = (agent: number): string[] => {
-    const [own, other] = [versions[agent]!.at(-1)!, versions[1 - agent]![seen[agent]!]!];
+    const own = versions[agent]!.at(-1)!;
+    const other = versions[1 - agent]![seen[agent]!]!;
     const [even, odd] = agent === 0 ? [own, other] : [other, own];
     return Array.from({ length: lines }, (_, line) => (line % 2 === 0 ? even : odd).lines[line >> 1]!);
   };
   while (txns.length < count) {
     const agent = random.below(2);
-    const [own, others] = [versions[agent]!, versions[1 - agent]!];
+    const own = versions[agent]!;
+    const others = versions[1 - agent]!;
     seen[agent] = Math.max(seen[agent]!, others.length - 1 - random.below(20));
     const parents = [own.at(-1)!.transaction, others[seen[agent]]!.transaction];
     const line = 2 * random.below(lines / 2) + agent;

@@ -83,11 +83,9 @@ export async function runGroupScenario(
   if (a === undefined || b === undefined || c === undefined) throw new Error('the group has three members');
   await useEverything(b, 'before');
   const typo = await writeNote(a, 'Typo', 'Take teh umbrella.');
-  const [plan, news, untouched] = [
-    await writeNote(a, 'Plan', 'Monday'),
-    await writeNote(b, 'News', 'Old news.'),
-    await writeNote(c, 'Untouched', 'The same everywhere.'),
-  ];
+  const plan = await writeNote(a, 'Plan', 'Monday');
+  const news = await writeNote(b, 'News', 'Old news.');
+  const untouched = await writeNote(c, 'Untouched', 'The same everywhere.');
   const meeting = (await hasDrafts(a)) ? await writeNote(a, 'Meeting', meetingText) : null;
   const hut = (await hasWarnings(a)) ? await writeNote(a, 'Hut', 'The hut costs 80.') : null;
   await watch(a);

@@ -163,7 +163,8 @@ class SharedPlan {
   }
 
   async write(name: Name, committed = false): Promise<void> {
-    const [member, note] = [this.#group.on(name), this.#note];
+    const member = this.#group.on(name);
+    const note = this.#note;
     const { text } = await member.call('notes.read', { note, local: true });
     const from = text.indexOf(`## ${name}\n`) + `## ${name}\n`.length;
     const line = `- ${name} takes item ${this.#lines.length}`;

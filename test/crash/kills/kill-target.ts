@@ -113,7 +113,8 @@ export class KillTarget {
   /** Kills the member, and records what it was doing at the time. */
   async kill(): Promise<void> {
     const { child } = this.#member;
-    const [status, phase] = [this.status, this.#phase];
+    const status = this.status;
+    const phase = this.#phase;
     this.#wasKilled = true;
     const exited = this.#member.watch.end('SIGKILL');
     this.#phase = 'down';

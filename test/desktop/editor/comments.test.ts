@@ -87,7 +87,8 @@ describe('three people in one comment thread', () => {
 
     await step('the thread appears below the passage in a narrow window, and beside it in a wide one', async () => {
       const gaps = async (): Promise<{ isBelow: boolean; isBeside: boolean }> => {
-        const [text, card] = [await bo.get('passage').boundingBox(), await bo.get('comment-thread').boundingBox()];
+        const text = await bo.get('passage').boundingBox();
+        const card = await bo.get('comment-thread').boundingBox();
         return { isBelow: card!.y >= text!.y + text!.height, isBeside: card!.x > text!.x + text!.width };
       };
       await expect.poll(gaps, patience).toEqual({ isBelow: false, isBeside: true });

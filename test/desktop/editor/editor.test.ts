@@ -141,7 +141,8 @@ describe('the editor', () => {
   it('selects across table cells from the empty part of a cell, and copies them as a table', async () => {
     await write('Drag', '| Item | Price |\n| - | -: |\n| A very long name | 1 |\n| Tent | 120 |\n\nEnd');
     const boxOf = async (name: string) => (await app.page.getByRole('cell', { name, exact: true }).boundingBox())!;
-    const [price, tent] = [await boxOf('120'), await boxOf('Tent')];
+    const price = await boxOf('120');
+    const tent = await boxOf('Tent');
     await app.page.mouse.move(price.x + price.width - 3, price.y + 3);
     await app.page.mouse.down();
     await app.page.mouse.move(tent.x + 3, tent.y + tent.height - 3, { steps: 3 });
@@ -185,7 +186,8 @@ describe('the editor', () => {
   });
 
   it('shows the table buttons without covering the line above the table', async () => {
-    const [line, table] = ['Costs', '| A | B |\n| - | - |\n| x | y |'];
+    const line = 'Costs';
+    const table = '| A | B |\n| - | - |\n| x | y |';
     for (const [title, gap] of Object.entries({ Adjacent: '\n', Apart: '\n\n' })) {
       await write(title, `${line}${gap}${table}`);
       await app.page.getByRole('cell', { name: 'y' }).click();
@@ -295,7 +297,8 @@ describe('the editor', () => {
     const control = simulatesMac ? 'Meta' : 'Control';
     const [home, end] = isMac ? [`${control}+KeyA`, `${control}+KeyE`] : ['Home', 'End'];
     for (const line of lines) {
-      const [from, to] = [text.indexOf(line), text.indexOf(line) + line.length];
+      const from = text.indexOf(line);
+      const to = text.indexOf(line) + line.length;
       const middle = from + line.indexOf('middle');
       const selectionAfter = async (key: string): Promise<unknown> => {
         await app.page.evaluate(`${editorView}.dispatch({ selection: { anchor: ${middle} } })`);
@@ -334,7 +337,8 @@ describe('the editor', () => {
     await app.page.keyboard.type('eleven');
     await app.get('mode-switch').click();
     const boxOf = (index: number) => app.get('editor').locator('ins').nth(index).boundingBox();
-    const [first, second] = [(await boxOf(0))!, (await boxOf(1))!];
+    const first = (await boxOf(0))!;
+    const second = (await boxOf(1))!;
     expect(second.x - first.x - first.width).toBeGreaterThan(4);
     expect(await app.page.evaluate(`${editorView}.scrollDOM.scrollWidth - ${editorView}.scrollDOM.clientWidth`)).toBe(
       0,
@@ -361,7 +365,8 @@ describe('the editor', () => {
     await app.get('editor').getByText('The end').click();
     await press('End');
     await app.page.keyboard.type('ing');
-    const [word, card] = [app.page.locator('.cm-held'), app.get('comment-thread').filter({ hasText: 'ending' })];
+    const word = app.page.locator('.cm-held');
+    const card = app.get('comment-thread').filter({ hasText: 'ending' });
     await expect
       .poll(async () => Math.abs((await card.boundingBox())!.y - (await word.boundingBox())!.y))
       .toBeLessThan(30);

@@ -104,7 +104,8 @@ it('an image can be enlarged and resized, and keeps its width when exported', { 
 });
 
 it('only the active card has a reply field, which grows to fit, and people can edit and delete their own comments', async () => {
-  const [own, reply] = [commentOf('Ana', 'aaaaaa', 'Why?'), commentOf('Bo', 'aaaaaa', 'See www.example.org.')];
+  const own = commentOf('Ana', 'aaaaaa', 'Why?');
+  const reply = commentOf('Bo', 'aaaaaa', 'See www.example.org.');
   await openNote('Cards', `{==nine==}${own}${reply} and {==ten==}${commentOf('Bo', 'bbbbbb', 'No')}.`);
   const openedLink = await app.catchLinks();
   await app.page.getByRole('link', { name: 'www.example.org' }).click();
@@ -153,7 +154,8 @@ it("in a narrow window, a colleague's first comment does not shift the text", as
 
   await app.get('comment-bubble').click();
   await app.page.locator('[data-testid=comment-field]:focus').waitFor();
-  const [text, sheet] = [(await line.boundingBox())!, await app.get('comment-sheet').boundingBox()];
+  const text = (await line.boundingBox())!;
+  const sheet = await app.get('comment-sheet').boundingBox();
   expect(sheet!.y).toBeGreaterThan(Math.max(300, text.y + text.height));
   await checkScreen(app, 'comment-sheet');
 });
@@ -171,7 +173,8 @@ it("in the default window, the text moves aside for a colleague's first comment,
 
   await app.page.mouse.up();
   await app.get('resolve-comment').waitFor();
-  const [text, card] = [(await line.boundingBox())!, (await app.get('comment-thread').boundingBox())!];
+  const text = (await line.boundingBox())!;
+  const card = (await app.get('comment-thread').boundingBox())!;
   expect(card.x).toBeGreaterThan(text.x + text.width);
   expect(text.y).toBe(before!.y);
 });

@@ -182,10 +182,8 @@ it(
   'photos are rotated upright, stripped of their location, and keep their size in a PDF',
   { tags: 'electron' },
   async () => {
-    const [jpeg, webp] = [
-      withExif(await photo('image/jpeg', 900, 600), 6),
-      withExif(await photo('image/webp', 800, 500), 6),
-    ];
+    const jpeg = withExif(await photo('image/jpeg', 900, 600), 6);
+    const webp = withExif(await photo('image/webp', 800, 500), 6);
     // An earlier release stored photos with their location.
     const earlier = `${hash('sha256', jpeg)}.jpg`;
     member.close();

@@ -93,7 +93,8 @@ it('text that is dragged in from another app keeps its stars, which the cursor p
 
 it('every row of a Hebrew table starts on the right, even one with no Hebrew in it', async () => {
   await openNote('Hebrew', 'ציוד\n\n| שם | כמות |\n|-|-|\n| rope | 2 |\n');
-  const [head, row] = [app.page.getByRole('columnheader'), app.page.getByRole('cell')];
+  const head = app.page.getByRole('columnheader');
+  const row = app.page.getByRole('cell');
   expect(await leftOf(head.first())).toBeGreaterThan(await leftOf(head.last()));
   expect(await leftOf(row.first())).toBe(await leftOf(head.first()));
 });

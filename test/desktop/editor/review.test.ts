@@ -127,8 +127,10 @@ it('a review by several people is readable in the default window and in a small 
       await member.call('notes.append', { note, text: 'More', committed: true });
     await ana.get('history-button').click();
     await ana.page.locator('[data-testid=version]:focus').waitFor();
-    const [list, row] = [ana.get('history').locator('.list'), ana.get('version').first()];
-    const [outer, inner] = [(await list.boundingBox())!, (await row.boundingBox())!];
+    const list = ana.get('history').locator('.list');
+    const row = ana.get('version').first();
+    const outer = (await list.boundingBox())!;
+    const inner = (await row.boundingBox())!;
     expect(outer.height).toBeGreaterThan(4 * inner.height);
     await checkScreen(ana, 'small-history');
   });

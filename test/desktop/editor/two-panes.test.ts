@@ -53,9 +53,11 @@ async function drag(divider: Locator, distance: number): Promise<void> {
 }
 
 it('a user writes one note while consulting another in a second pane', story, async () => {
-  const [source, map] = [await write('Source', 'facts'), await write('Map', 'roads')];
+  const source = await write('Source', 'facts');
+  const map = await write('Map', 'roads');
   const essay = await write('Essay', 'See [[Source]]');
-  const [left, right] = [app.get('note-pane').first(), app.get('note-pane').last()];
+  const left = app.get('note-pane').first();
+  const right = app.get('note-pane').last();
   await openAlone(essay);
 
   await step('a link, menu, list row or shortcut opens a note in the other pane, but never in both', async () => {
@@ -115,7 +117,8 @@ it('a user writes one note while consulting another in a second pane', story, as
 });
 
 it('sharing through a half-typed tag is still delayed, with its warning shown, when the pane loses focus', async () => {
-  const [salaries, other] = [await write('Salaries', ''), await write('Other', '')];
+  const salaries = await write('Salaries', '');
+  const other = await write('Other', '');
   await openAlone(salaries);
   const { visit } = await member.call('visits.create', { scope: { type: 'tag', tag: 'work' } });
   await rowOf(other).click({ modifiers: ['Alt'] });

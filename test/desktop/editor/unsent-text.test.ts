@@ -14,7 +14,8 @@ describe('unsent text', () => {
     await app.createCluster('Camp', 'Ana');
     await app.createNote('Trip');
     const signed = '{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}';
-    const [hall, meeting] = ['The hall costs 800', `We meet at {==nine==}${signed}`];
+    const hall = 'The hall costs 800';
+    const meeting = `We meet at {==nine==}${signed}`;
     let client = await app.connectToMember();
     const { note } = (await client.call('notes.list', {})).notes.find(({ title }) => title === 'Trip')!;
     await client.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `${hall}\n${meeting}` }] });

@@ -120,10 +120,8 @@ describe('“Find the others”', { tags: 'linux' }, () => {
     });
 
     await step('distinguishes a compatible older version from an incompatible one', async () => {
-      const [older, incompatible] = [
-        await ScriptedLaptop.start('Chen’s Air'),
-        await ScriptedLaptop.start('Dana’s Framework'),
-      ];
+      const older = await ScriptedLaptop.start('Chen’s Air');
+      const incompatible = await ScriptedLaptop.start('Dana’s Framework');
       await older.sayHello((await addressesOfApp(ana))[0] ?? '');
       await finding('other-versions').waitFor();
       await app.get('test-address').fill(incompatible.hostAndPort);

@@ -8,7 +8,8 @@ describe('a traveller who recovers alone', () => {
   const desktop = setUpDesktop({ noOtherNote: 'the test compares all notes of the group' });
 
   it('can rejoin the team, which is only asked whether to keep the laptop he blocked', story, async () => {
-    const [ana, chen] = [await desktop.start('Ana', '--no-mdns'), await desktop.start('Chen', '--no-mdns')];
+    const ana = await desktop.start('Ana', '--no-mdns');
+    const chen = await desktop.start('Chen', '--no-mdns');
     let bo = await desktop.members.start({ name: 'Bo' });
     await bo.call('create', { clusterName: 'Camp', votes: 'keep' });
     await ana.join(bo, 'Ana');

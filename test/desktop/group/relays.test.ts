@@ -6,7 +6,8 @@ import { reservePort } from '../../support/ports.ts';
 import { captureScreen, checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
-const [anasPort, bosPort] = [await reservePort(), await reservePort()];
+const anasPort = await reservePort();
+const bosPort = await reservePort();
 const nft = (commands: string): void => void execFileSync('nft', [commands]);
 
 describe('a laptop that can reach another only through a relay', { tags: 'linux' }, () => {

@@ -11,7 +11,8 @@ const desktop = setUpDesktop({ noOtherNote: 'the group loses its majority' });
 it('a stolen laptop in a group of two is replaced with one answer and one confirmation', async () => {
   const folder = desktop.file('stick');
   await mkdir(folder);
-  const [bo, old] = [await desktop.start('Bo'), await desktop.start('Old')];
+  const bo = await desktop.start('Bo');
+  const old = await desktop.start('Old');
   let key = '';
 
   await step('Ana joins a group that shows no names, is backed up, and loses her laptop', async () => {

@@ -94,7 +94,8 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
 
     it('is shared by tabs, and each returns to its own task after a reload', async () => {
       const profile = await newProfile();
-      const [first, second] = [await openTab(profile), await openTab(profile)];
+      const first = await openTab(profile);
+      const second = await openTab(profile);
       await solve(second, 3);
       await first.bringToFront();
       await first.getByTestId('lesson-quick-return').click();

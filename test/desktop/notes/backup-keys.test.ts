@@ -165,7 +165,8 @@ it('work from a backup that its owner does not vouch for is shown as a note, wit
   const added = app.get('recovered-differences').locator('ins');
   await expect.poll(async () => (await added.allInnerTexts()).join('')).toContain('Pay Eva 9000');
   expect(await app.get('recovered-differences').innerText()).not.toContain('**');
-  const [box, frame] = [await added.first().boundingBox(), await app.get('recovered-differences').boundingBox()];
+  const box = await added.first().boundingBox();
+  const frame = await app.get('recovered-differences').boundingBox();
   expect(box!.y + box!.height).toBeLessThanOrEqual(frame!.y + frame!.height);
   await checkScreen(app, 'recovered-differences');
   expect((await bo.call('notes.read', { note })).text).not.toContain('Eva');

@@ -25,7 +25,8 @@ const screenText = () => app.page.evaluate<string>('document.body.textContent');
 const rowOf = (title: string) => app.get('note-item').filter({ hasText: title });
 
 it('an erased note leaves both panes, its history and the search results, even from the bin', options, async () => {
-  const [wifi, bank] = [await writeNote(ana, 'Wifi', 'hunter2'), await writeNote(ana, 'Bank', 'tulip')];
+  const wifi = await writeNote(ana, 'Wifi', 'hunter2');
+  const bank = await writeNote(ana, 'Bank', 'tulip');
   await app.openNote('Wifi');
   await rowOf('Bank').click({ modifiers: ['Alt'] });
   await app.get('note-pane').last().getByText('tulip').waitFor();

@@ -35,7 +35,8 @@ describe('a permanently deleted note', { tags: 'electron' }, () => {
 
     await step('the text that 0.7 kept in local storage is migrated', async () => {
       await app.page.evaluate(`localStorage.setItem('unrelated', 'kept')`);
-      const [key, text] = [`raftpad.seenText.${note}`, `${secret} is the old code.`];
+      const key = `raftpad.seenText.${note}`;
+      const text = `${secret} is the old code.`;
       for (const entry of Object.entries({ [key]: text, 'raftpad.seenTexts': [[key, text.length]] }))
         await app.page.evaluate(`localStorage.setItem('${entry[0]}', '${JSON.stringify(entry[1])}')`);
       await app.close();

@@ -26,7 +26,8 @@ function* longLists(): Generator<Command> {
     yield { type: 'edit-note', note: idOf(1), base, sequence: base + 1, changes, atMs: (atMs += hourMs) };
   }
   for (let number = 2; number <= 2 * length; number += 1) {
-    const [note, lines] = [idOf(number), [`See [[Handbook]] #topic${number}`, `- [ ] Job ${number} @Ana`]];
+    const note = idOf(number);
+    const lines = [`See [[Handbook]] #topic${number}`, `- [ ] Job ${number} @Ana`];
     yield { type: 'create-note', note, title: `Day ${number}`, atMs: (atMs += hourMs) };
     yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, ...lines]], atMs };
     if (number > length) yield { type: 'delete-note', note, base: 1, sequence: 2, atMs };
@@ -103,7 +104,9 @@ describe('a long list renders only the rows near the viewport', () => {
   it('in an expanded review, whose suggestions are shown as plain text', async () => {
     const member = await app.connectToMember();
     const { note } = await member.call('notes.create', { title: 'Stock' });
-    const [head, row, rows] = ['| what | count |\n| - | - |\n', '| tea | 1 |\n', 100];
+    const head = '| what | count |\n| - | - |\n';
+    const row = '| tea | 1 |\n';
+    const rows = 100;
     const insert = head + row.repeat(rows);
     await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true });
     const splices = Array.from({ length: rows }, (_, i) => {

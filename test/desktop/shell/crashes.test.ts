@@ -20,7 +20,8 @@ describe("the app's processes", () => {
     await step('a renderer crash is reported even if it happens too late for Electron to emit an event', async () => {
       const crashed = await app.electron.evaluate(({ BrowserWindow }) => {
         const window = BrowserWindow.getAllWindows()[0]!;
-        const [pid, destroy] = [window.webContents.getOSProcessId(), window.destroy.bind(window)];
+        const pid = window.webContents.getOSProcessId();
+        const destroy = window.destroy.bind(window);
         window.destroy = () => {
           // The script blocks until the process is dead, so Electron cannot handle any events in the meantime.
           const crash = `kill -SEGV ${pid}; while grep -q '^State:.[^Z]' /proc/${pid}/status; do sleep 0.05; done`;

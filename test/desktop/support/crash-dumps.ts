@@ -31,7 +31,8 @@ const miscInfoStream = 15;
 
 /** Reads a 32-bit field from one of the minidump's streams, or returns null if the stream is missing. */
 function readField(dump: Buffer, stream: number, offset: number): number | null {
-  const [count, directory] = [dump.readUInt32LE(8), dump.readUInt32LE(12)];
+  const count = dump.readUInt32LE(8);
+  const directory = dump.readUInt32LE(12);
   const entries = Array.from({ length: count }, (_, index) => directory + index * directoryEntryBytes);
   const entry = entries.find((at) => dump.readUInt32LE(at) === stream);
   return entry === undefined ? null : dump.readUInt32LE(dump.readUInt32LE(entry + 8) + offset);

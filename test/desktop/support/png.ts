@@ -14,13 +14,16 @@ const frameBytes = 12;
 
 export function readPng(file: Buffer): Picture {
   const data: Buffer[] = [];
-  let [width, height, channels] = [0, 0, 0];
+  let width = 0;
+  let height = 0;
+  let channels = 0;
   for (let at = signatureBytes; at < file.length;) {
     const length = file.readUInt32BE(at);
     const type = file.toString('latin1', at + 4, at + 8);
     const chunk = file.subarray(at + 8, at + 8 + length);
     if (type === 'IHDR') {
-      [width, height] = [chunk.readUInt32BE(0), chunk.readUInt32BE(4)];
+      width = chunk.readUInt32BE(0);
+      height = chunk.readUInt32BE(4);
       const [depth, colours, , , interlaced] = chunk.subarray(8);
       if (depth !== 8 || (colours !== 2 && colours !== 6) || interlaced !== 0) throw new Error('an unusual PNG');
       channels = colours === 2 ? 3 : 4;
@@ -58,7 +61,9 @@ function unfiltered(filtered: Buffer, lineBytes: number, channels: number): Uint
 
 /** The Paeth predictor: whichever value is nearest to a + b - c. */
 function nearest(a: number, b: number, c: number): number {
-  const [fromA, fromB, fromC] = [Math.abs(b - c), Math.abs(a - c), Math.abs(a + b - 2 * c)];
+  const fromA = Math.abs(b - c);
+  const fromB = Math.abs(a - c);
+  const fromC = Math.abs(a + b - 2 * c);
   if (fromA <= fromB && fromA <= fromC) return a;
   return fromB <= fromC ? b : c;
 }

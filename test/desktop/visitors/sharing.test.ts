@@ -56,7 +56,8 @@ describe('a host who shares with browsers', () => {
   }
 
   it('still sees the word “visitor” wherever a long name is truncated', async () => {
-    const [name, time] = ['Maria Fernanda Gonzalez de la Fuente', '2026-03-14T09:00:00Z'];
+    const name = 'Maria Fernanda Gonzalez de la Fuente';
+    const time = '2026-03-14T09:00:00Z';
     const signed = [notesEn, notesZhCN].map(({ presence }) =>
       writeComment({ name: presence.visitor(name), time, thread: 'abcdef' }, 'Yes'),
     );

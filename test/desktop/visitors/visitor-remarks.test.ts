@@ -18,7 +18,8 @@ describe('a remark in a shared note', { tags: ['browser', 'linux'] }, () => {
     const note = await writeNote(member, 'Offer', 'We need tents\n\nThe price is 900.');
     const { urls } = await member.call('visits.create', { scope: { type: 'note', note }, access: 'write' });
     const url = urls.find((each) => each.includes(lanAddress))!;
-    const [mia, noor] = [await startPhone(), await startPhone('zh-CN')];
+    const mia = await startPhone();
+    const noor = await startPhone('zh-CN');
     const remark = ' %%or 700%%';
 
     await step('both are told, and the visitor keeps writing', async () => {

@@ -125,7 +125,8 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
     const notes = [];
     for (let number = 0; number < 50; number += 1) notes.push(await addNote(ana, `Note ${number}`, lines.join('\n\n')));
     const mia = await visit(ana);
-    const [row, day] = [mia.get('note-item').filter({ hasText: 'Note 20' }), mia.line('Day 30:')];
+    const row = mia.get('note-item').filter({ hasText: 'Note 20' });
+    const day = mia.line('Day 30:');
     await mia.get('note-item').first().waitFor();
     await mia.page.evaluate(`document.querySelector('[data-testid=shared-notes]').scrollTop = 2000`);
     await row.scrollIntoViewIfNeeded();

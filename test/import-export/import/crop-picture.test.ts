@@ -60,7 +60,8 @@ it.each([0, 2, 4, 6] as const)('a PNG of colour type %i keeps that type and its 
 });
 
 it('a photo of more than 50 megapixels can be cropped', () => {
-  const [width, height] = [8_192, 6_144];
+  const width = 8_192;
+  const height = 6_144;
   const onlyCode = [1, ...Array<number>(16).fill(0)];
   const photo = Buffer.concat([
     Buffer.of(0xff, 0xd8),

@@ -100,7 +100,8 @@ describe('An imported folder', () => {
   it('attaches files of any type, using the file name if there is no label', async () => {
     const text = '![[Trips.base#Place]] [[a.pdf|the offer]] [x](a.pdf#page=2) ![](logo.svg) ![[logo.svg|20]] [[empty]]';
     const files = { 'Trips.base': 'views:', 'a.pdf': '%PDF', 'logo.svg': '<svg/>', empty: '' };
-    const [pdf, logo] = [addressOf('%PDF', 'pdf'), `[logo.svg](${addressOf('<svg/>', 'svg')})`];
+    const pdf = addressOf('%PDF', 'pdf');
+    const logo = `[logo.svg](${addressOf('<svg/>', 'svg')})`;
     expect((await convert({ 'A.md': text, ...files })).notes['A']).toBe(
       `[Trips.base](${addressOf('views:', 'base')}) [the offer](${pdf}) [x](${pdf}) ${logo} ${logo} [empty](${addressOf('', 'bin')})`,
     );

@@ -174,7 +174,8 @@ class Client {
     const outcome = await this.#attempt(() =>
       this.laptop.member.call('notes.edit', { note: this.#note, splices, committed, timeoutMs }),
     );
-    const [acknowledged, interrupted] = [outcome === 'succeeded', outcome === 'interrupted'];
+    const acknowledged = outcome === 'succeeded';
+    const interrupted = outcome === 'interrupted';
     this.lines.push({ client: this.laptop.name, note: this.#note, line, acknowledged, interrupted });
     if (!acknowledged) return;
     if (!committed) {

@@ -211,7 +211,9 @@ export class Machine {
   /** Delays and drops the packets that arrive at `eth0`, from now on. Call it only once. */
   async degrade(faults: LinkFaults): Promise<void> {
     const device = this.#device('eth0');
-    const [bridge, inner, outer] = [`air${this.#number}`, `inner${this.#number}`, `outer${this.#number}`];
+    const bridge = `air${this.#number}`;
+    const inner = `inner${this.#number}`;
+    const outer = `outer${this.#number}`;
     await this.#network.ip(
       `link add ${bridge} up type bridge mcast_snooping 0`,
       `tuntap add ${inner} mode tap`,

@@ -65,8 +65,12 @@ export async function attackHonestMembers(
 ): Promise<AttackStats> {
   const random = seededRandom(seed);
   const laptops = new Laptops();
-  let [rounds, frames, committed, removedAfterSilence] = [0, 0, 0, 0];
-  let [longestWithoutLeaderMs, longestWithoutLineMs] = [0, 0];
+  let rounds = 0;
+  let frames = 0;
+  let committed = 0;
+  let removedAfterSilence = 0;
+  let longestWithoutLeaderMs = 0;
+  let longestWithoutLineMs = 0;
   try {
     const honest = await laptops.cluster('Ana', 'Bo', 'Chen');
     const honestLaptops = honest.map((member) => ({ name: member.options.name, member }));

@@ -52,7 +52,8 @@ export class MinorityPartitions {
     for (const note of [this.#lineNote, this.#wordNote])
       await this.#laptops[0]!.member.call('notes.create', { note, title: 'Minorities' });
     await this.#agree(this.#laptops, 'before the first split');
-    let [splits, longestAgreementMs] = [0, 0];
+    let splits = 0;
+    let longestAgreementMs = 0;
     do {
       splits += 1;
       const rooms = this.#drawRooms();

@@ -81,7 +81,10 @@ export async function torture(
   const counts = Object.fromEntries(faults.map((fault) => [fault, 0])) as Record<Fault, number>;
   const longestPauseMs: Record<FaultRoundKind, number> = { 'one by one': 0, 'a majority stays': 0, anything: 0 };
   const endMs = performance.now() + totalMs;
-  let [rounds, committed, persisted, longestWithoutLineMs] = [0, 0, 0, 0];
+  let rounds = 0;
+  let committed = 0;
+  let persisted = 0;
+  let longestWithoutLineMs = 0;
   let longestThrottledPauseMs = 0;
   let longest: Pause | null = null;
   let minorities: MinorityStats = { splits: 0, lines: 0, repeatedLines: 0, longestAgreementMs: 0 };

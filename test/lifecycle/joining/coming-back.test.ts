@@ -54,10 +54,8 @@ it('a removed guest cannot rejoin with any room invite that it has already used'
 
 it('a rejoining laptop replays the whole log without repeating notices or link updates', async () => {
   let [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
-  const [changed, deleted] = [
-    await writeNote(ana, 'Plan', 'Monday at the harbour to plan the trip'),
-    await writeNote(ana, 'Old', 'Monday'),
-  ];
+  const changed = await writeNote(ana, 'Plan', 'Monday at the harbour to plan the trip');
+  const deleted = await writeNote(ana, 'Old', 'Monday');
   await writeNote(ana, 'Index', 'See [[Plan]].');
   await ana.call('notes.rename', { note: changed, title: 'Trip', ...longTimeout });
   await notesOf(bo);

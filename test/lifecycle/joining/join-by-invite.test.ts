@@ -46,7 +46,8 @@ describe('An invite', () => {
 
   it('admits exactly one laptop, without approval', async () => {
     const [ana, bo] = await cluster(realLaptops, 'Ana', 'Bo');
-    const [chen, dana] = [await realLaptops.start({ name: 'Chen' }), await realLaptops.start({ name: 'Dana' })];
+    const chen = await realLaptops.start({ name: 'Chen' });
+    const dana = await realLaptops.start({ name: 'Dana' });
     const { note } = await ana.call('notes.create', { title: 'Field trip' });
     const { invite, link } = await ana.call('createInvite', {});
 

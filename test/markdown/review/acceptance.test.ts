@@ -131,14 +131,17 @@ it.each(seeds(20))('accepting a suggestion has the same result as typing it in t
   for (let turn = 0; turn < 15; turn += 1) {
     const first = random.below(words.length);
     const last = Math.min(words.length - 1, first + Math.floor(random.mostlySmall(0, 40)));
-    const [from, to, after] = [words[first]!.from, words[last]!.to, random.pick(['', '', 'new words', '新词'])];
+    const from = words[first]!.from;
+    const to = words[last]!.to;
+    const after = random.pick(['', '', 'new words', '新词']);
     const before = text.slice(from, to);
     const marked = applySplices(
       text,
       threadSplices(from, before, '00000a', comment('a', writeRewording({ before, after }))),
     );
     const keys = new Keyboard(text, from, to).press(after === '' ? 'Backspace' : `Paste:"${after}"`);
-    const [typed, result] = [keys.state.doc.toJSON(), accepted(marked).split('\n')];
+    const typed = keys.state.doc.toJSON();
+    const result = accepted(marked).split('\n');
     if (typed.some((line) => emptyBlock.test(line) || emptyRow.test(line))) {
       const hasText = (line: string): boolean => line !== '' && !emptyBlock.test(line) && !emptyRow.test(line);
       expect(result.filter(hasText), marked).toEqual(typed.filter(hasText));

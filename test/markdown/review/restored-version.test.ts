@@ -11,7 +11,8 @@ import { comment, randomlyEdited, randomReport, applySplices, withThreads, words
 const restored = (current: string, version: string, closed: ClosedThread[] = [], isComplete = true): string =>
   runToCompletion(restoredVersion(withThreads(current), withThreads(version), { closed, isComplete }));
 
-const [vote, roof] = ['The vote is on Monday in the hall.', 'The roof costs 4000 euros this year.'];
+const vote = 'The vote is on Monday in the hall.';
+const roof = 'The roof costs 4000 euros this year.';
 const onRoof = roof.replace('4000', '«4000»');
 
 it.each([

@@ -25,7 +25,9 @@ import {
 } from '../../support/members/harness.ts';
 import { findUnshare } from '../../support/namespace.ts';
 
-const [ana, bo, chen] = [asMemberId('ana'), asMemberId('bo'), asMemberId('chen')] as const;
+const ana = asMemberId('ana');
+const bo = asMemberId('bo');
+const chen = asMemberId('chen');
 const three: Configuration = { voters: [ana, bo, chen], learners: [], votersOutgoing: [], demoted: [] };
 
 /** The correct notes and their digest. */

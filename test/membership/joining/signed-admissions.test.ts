@@ -95,7 +95,8 @@ describe('a chain of signed admissions', () => {
   });
 
   it('vouches for an observer, but not for anyone the observer admitted, even if it hides its role', async () => {
-    const [guest, friend] = [await laptop(), await laptop()];
+    const guest = await laptop();
+    const friend = await laptop();
     await log.sign(ana, { member: guest.id, approver: ana.id, index: asLogIndex(21), isObserver: true });
     await log.admit(guest, friend, 22);
     expect(accepts(guest, 4, [ana])).toBe(true);

@@ -56,7 +56,9 @@ it('progress reported by an earlier leader is only trusted for committed entries
 });
 
 it('a member counts as behind after missing the same entry for seconds, but not during normal replication lag', () => {
-  const [ana, bo, chen] = [asMemberId('Ana'), asMemberId('Bo'), asMemberId('Chen')];
+  const ana = asMemberId('Ana');
+  const bo = asMemberId('Bo');
+  const chen = asMemberId('Chen');
   const status = { self: ana, leader: ana, term: 1 } as unknown as RaftStatus;
   const peers = { broadcast: () => undefined, has: () => true, pace: (ms: number) => ms };
   let second = 0;

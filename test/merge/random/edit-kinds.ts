@@ -51,7 +51,8 @@ const deeds = {
   },
   'deletes a line': ({ note, line }) => (isHead(line, note) ? null : [deletion(withBreak(line, note))]),
   splits: (cursor) => {
-    const [space, { line, word, random }] = [spaceBefore(cursor), cursor];
+    const space = spaceBefore(cursor);
+    const { line, word, random } = cursor;
     if (space === null) return null;
     if (isItem(line)) return [[{ ...space, insert: nextItem(line) }]];
     const startsSentence = oneOfSeveralSentences(cursor)?.from === word.from;
@@ -70,7 +71,8 @@ const deeds = {
     return cutAndPaste(withBreak(line, note), above.to, (isParagraph(line) ? '\n\n' : '\n') + line.text);
   },
   'moves a sentence': (cursor) => {
-    const [sentence, target] = [oneOfSeveralSentences(cursor), cursor.others.find(isParagraph)];
+    const sentence = oneOfSeveralSentences(cursor);
+    const target = cursor.others.find(isParagraph);
     if (sentence === null || target === undefined) return null;
     return cutAndPaste(sentence, target.to, cursor.phrases.signs.space + sentence.text.trim());
   },

@@ -26,14 +26,16 @@ export class Judge {
   readonly #retagged = new Set<string>();
 
   sawDeed(before: string, after: string, isMechanical: boolean): void {
-    const [old, present] = [countWords(before), countWords(after)];
+    const old = countWords(before);
+    const present = countWords(after);
     for (const word of new Set([...old.keys(), ...present.keys()])) {
       const growth = (present.get(word) ?? 0) - (old.get(word) ?? 0);
       if (growth === 0) continue;
       const account = growth > 0 ? this.#typed : this.#deleted;
       account.set(word, (account.get(word) ?? 0) + Math.abs(growth));
     }
-    const [oldTags, tags] = [tagsIn(before), tagsIn(after)];
+    const oldTags = tagsIn(before);
+    const tags = tagsIn(after);
     for (const tag of oldTags) if (!tags.includes(tag)) this.#retagged.add(tag);
     for (const tag of tags) if (isMechanical && !oldTags.includes(tag)) this.#retagged.add(tag);
   }

@@ -45,7 +45,8 @@ export function playOwnSections(seed: number): SectionsResult {
   }
 
   function meet(who: string, merger: string): void {
-    const [theirs, own] = [notes.get(who)!, notes.get(merger)!];
+    const theirs = notes.get(who)!;
+    const own = notes.get(merger)!;
     const { note } = mergeNotes(theirs, own, mergeContext(merger, own));
     const result = who === 'Ana' && note !== theirs ? committed(note) : note;
     notes.set(who, result).set(merger, result);
@@ -53,7 +54,8 @@ export function playOwnSections(seed: number): SectionsResult {
   }
 
   const problemsOf = (viewer: string, owner = viewer): string[] => {
-    const [{ text }, wanted] = [sectionOf(notes.get(viewer)!.text.toString(), owner), sections.get(owner)];
+    const { text } = sectionOf(notes.get(viewer)!.text.toString(), owner);
+    const wanted = sections.get(owner);
     return text === wanted
       ? []
       : [`${viewer} has ${JSON.stringify(text)}, but ${owner} left ${JSON.stringify(wanted)}`];

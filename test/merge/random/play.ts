@@ -89,13 +89,15 @@ class Group {
   meet(who: Person, other: Person): void {
     const mergeAs = (writer: string, theirs: StampedNote, own: StampedNote) =>
       this.#merge(theirs, own, mergeContext(writer, own));
-    const [theirs, own] = [this.#notes[other], this.#notes[who]];
+    const theirs = this.#notes[other];
+    const own = this.#notes[who];
     const { note, isCorrected } = mergeAs(who, theirs, own);
     if (this.#story.mergesTwice && contentOf(mergeAs('Zoe', own, theirs).note) !== contentOf(note))
       this.#faults.push(`The merge of ${who} and ${other} depends on who merges.`);
     this.#isCorrected ||= isCorrected;
     const result = this.#hasLog(other) && note !== theirs ? committed(note) : note;
-    [this.#notes[who], this.#notes[other]] = [result, result];
+    this.#notes[who] = result;
+    this.#notes[other] = result;
     this.#record(`${who} meets ${other}${isCorrected ? ' (gate)' : ''}`, result);
   }
 

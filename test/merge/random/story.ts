@@ -52,7 +52,8 @@ export const maxRepairRate = 0.005;
 /** Any 30 consecutive seeds cover every combination of shape and note kind. */
 export function storyOf(seed: number): RandomStory {
   const random = new Random(seed);
-  const [shape, kind] = [shapes.at(seed % shapes.length)!, noteKinds.at(seed % noteKinds.length)!];
+  const shape = shapes.at(seed % shapes.length)!;
+  const kind = noteKinds.at(seed % noteKinds.length)!;
   const script = kind === 'Chinese' ? 'Chinese' : 'Latin';
   const isReshaped = kind.startsWith('reshaped');
 

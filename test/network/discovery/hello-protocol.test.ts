@@ -108,7 +108,8 @@ test('a hello ends when its signal aborts', async () => {
 });
 
 test('without a specified port, the app uses the first free port from 47101', async () => {
-  const [a, b] = [await startApp({ listen: '127.0.0.1' }), await startApp({ listen: '127.0.0.1' })];
+  const a = await startApp({ listen: '127.0.0.1' });
+  const b = await startApp({ listen: '127.0.0.1' });
   const ports = [a, b].map((app) => Number(hostAndPort(app.network.addresses()[0]!).split(':')[1]));
   expect(ports[0]).toBeGreaterThanOrEqual(47_101);
   expect(ports[1]).toBeGreaterThan(ports[0]!);

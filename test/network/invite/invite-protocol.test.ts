@@ -100,7 +100,8 @@ test.each([
 });
 
 test('a link with a different inviter derives a different key', async () => {
-  const [newcomer, other] = [await startApp(), await startApp()];
+  const newcomer = await startApp();
+  const other = await startApp();
   const by = { ...invitation, inviter: { ...invitation.inviter, member: other.self } };
   expect(await joinAt(newcomer, member, by)).toEqual({ type: 'not-known' });
 });

@@ -57,7 +57,8 @@ beforeEach(() => {
     );
   });
   const ends = [new StreamEnd(), new StreamEnd()] as const;
-  [ends[0].other, ends[1].other] = [ends[1], ends[0]];
+  ends[0].other = ends[1];
+  ends[1].other = ends[0];
   connection = connectionOf();
   links.forEach((link, at) => link.accept(ends[at] as unknown as Stream, connection));
 });

@@ -9,7 +9,8 @@ let lane: RelayScheduler;
 let written: { readonly stream: string; readonly bytes: Uint8Array }[];
 let receipts: (() => void)[];
 beforeEach(() => {
-  [written, receipts] = [[], []];
+  written = [];
+  receipts = [];
   lane = new RelayScheduler(() => new Promise<void>((resolve) => receipts.push(resolve)));
 });
 
@@ -54,7 +55,8 @@ test('a heartbeat waits for one slice of a file, not for the whole file', async 
 });
 
 test('flooding a slow reader aborts only the offending stream', async () => {
-  const [honest, flooding] = [streamNamed('honest'), streamNamed('flooding')];
+  const honest = streamNamed('honest');
+  const flooding = streamNamed('flooding');
   lane.send(flooding, new Uint8Array(networkLimits.sendQueueBytes));
   expect(flooding.abort).not.toHaveBeenCalled();
   lane.send(honest, new Uint8Array(megabyte));

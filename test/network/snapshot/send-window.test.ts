@@ -10,7 +10,12 @@ const megabyte = 1024 * 1024;
 function sendOver(bytesPerMs: number, totalBytes: number, extraMs: (piece: number) => number = () => 0) {
   const window = new SendWindow({ maxBytes: megabyte, maxChunkBytes: megabyte / 4 });
   const arriving: { readonly end: number; readonly atMs: number }[] = [];
-  let [nowMs, linkFreeAtMs, sent, written, most, pieces] = [0, 0, 0, 0, 0, 0];
+  let nowMs = 0;
+  let linkFreeAtMs = 0;
+  let sent = 0;
+  let written = 0;
+  let most = 0;
+  let pieces = 0;
   while (written < totalBytes) {
     for (let chunk = window.chunkBytes; chunk > 0 && sent < totalBytes; chunk = window.chunkBytes) {
       sent += chunk;

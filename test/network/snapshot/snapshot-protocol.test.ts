@@ -359,7 +359,8 @@ test('a transfer to an unreachable member throws UnreachableError', async () => 
 });
 
 async function roundTrip(a: App, b: App): Promise<void> {
-  const [atA, atB] = [a.frames.length, b.frames.length];
+  const atA = a.frames.length;
+  const atB = b.frames.length;
   a.network.send(b.self, sampleFrame(1));
   await b.until(() => b.frames.length > atB, 'there');
   b.network.send(a.self, sampleFrame(1));

@@ -15,11 +15,13 @@ const clusterId = 'aa'.repeat(16);
 
 export const conversations: Readonly<Record<keyof typeof protocols, Conversation>> = {
   async hello(start) {
-    const [ana, bo] = [await start(), await start()];
+    const ana = await start();
+    const bo = await start();
     return () => ana.network.hello(bo.network.addresses()[0]!, never);
   },
   async join(start) {
-    const [ana, bo] = [await start(), await start()];
+    const ana = await start();
+    const bo = await start();
     bo.onJoin = () => Promise.resolve({ type: 'refused', by: 'Bo' });
     const found = {
       ...bo.info,
@@ -41,7 +43,8 @@ export const conversations: Readonly<Record<keyof typeof protocols, Conversation
     return () => ana.network.joinByInvite({ peer: bo.self, addresses }, invitation, never);
   },
   async raft(start) {
-    const [ana, bo] = [await start(), await start()];
+    const ana = await start();
+    const bo = await start();
     return () => connectAndSend(ana, bo);
   },
   async snapshot(start) {
@@ -73,7 +76,8 @@ export const conversations: Readonly<Record<keyof typeof protocols, Conversation
 };
 
 async function throughRelay(start: StartApp): ReturnType<Conversation> {
-  const [ana, bo] = [await start({ isBehindRouter: true }), await start({ isBehindRouter: true })];
+  const ana = await start({ isBehindRouter: true });
+  const bo = await start({ isBehindRouter: true });
   const shelf = await start();
   return () => connectAndSend(ana, bo, shelf);
 }

@@ -61,7 +61,8 @@ async function startTwo(mdns: boolean): Promise<readonly [AppProcess, AppProcess
   return apps;
 }
 async function connect(a: AppProcess, b: AppProcess): Promise<void> {
-  const [infoOfA, infoOfB] = [await a.started(), await b.started()];
+  const infoOfA = await a.started();
+  const infoOfB = await b.started();
   const members = { [infoOfA.self]: infoOfA.addresses, [infoOfB.self]: infoOfB.addresses };
   for (const app of [a, b]) app.tell({ do: 'members', members });
   for (const app of [a, b]) await app.until(({ event }) => event === 'connected', 'the raft stream opened');

@@ -111,7 +111,8 @@ describe('racing dials to several addresses', () => {
   });
 
   test('yields to an incoming connection, but finishes a handshake in progress', async () => {
-    const [silent, lucky] = [raceOf(['silent', 'works']), raceOf(['works'])];
+    const silent = raceOf(['silent', 'works']);
+    const lucky = raceOf(['works']);
     for (const { race } of [silent, lucky]) race.giveWay();
     expect(await silent.resultAfter(0)).toBe('no answer in time');
     expect(await lucky.resultAfter(300)).toBe('works');

@@ -324,7 +324,9 @@ describe('the connection limiter', () => {
       limiter.watch({ ...from(peer, '10.0.0.1'), muxer, abort } as unknown as Connection);
       return (stream) => muxer.onRemoteStream(stream);
     };
-    const [mallory, bo, chen] = [opens('mallory'), opens('bo'), opens('chen')];
+    const mallory = opens('mallory');
+    const bo = opens('bo');
+    const chen = opens('chen');
     for (let n = 0; n < 150; n += 1) mallory({});
     expect(closed).toBe(0);
     mallory({});

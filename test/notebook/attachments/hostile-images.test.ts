@@ -20,7 +20,8 @@ let answer: (offset: number, size: number) => Uint8Array | null;
 
 beforeAll(async () => {
   const members = await laptops.cluster('Ana', 'Bo', 'Mallory');
-  [ana, bo] = [members[0]!, members[1]!];
+  ana = members[0]!;
+  bo = members[1]!;
   mallory = await HostileMember.takeOver(members[2]!, [ana, bo]);
   await mallory.peer.libp2p.handle(protocols.image, async (stream) => {
     const conversation = new FrameConversation(
@@ -77,7 +78,8 @@ it('a member can fetch images but no other files, and a non-member can fetch not
 });
 
 it('offers with an invalid name or size are ignored', async () => {
-  const [huge, valid] = [png(), png()];
+  const huge = png();
+  const valid = png();
   offer({ ...huge, name: '../identity.key' });
   offer(huge, 2 ** 31);
   offer(valid);
@@ -101,7 +103,8 @@ it('an interrupted transfer resumes after the receiver crashes', async () => {
 });
 
 it('an image with the wrong content is reported and discarded, and a bad partial download does not corrupt the real one', async () => {
-  const [image, wrong] = [png(4, 3, 500_000), png(4, 3, 500_000)];
+  const image = png(4, 3, 500_000);
+  const wrong = png(4, 3, 500_000);
   answer = (offset, size) => wrong.content.subarray(offset, offset + size);
   const before = await imageFiles(bo.dataDirectory);
   offer(image);

@@ -33,7 +33,10 @@ async function purge(member: MemberProcess, note: string): Promise<void> {
 
 it('emptying the bin immediately deletes files that nothing else uses', async () => {
   const [ana] = (await groupOf('Ana')) as [MemberProcess];
-  const [own, shared, inHistory, justAdded] = [png(4, 3, 900), png(), png(), png()];
+  const own = png(4, 3, 900);
+  const shared = png();
+  const inHistory = png();
+  const justAdded = png();
   const note = await noteWith([ana], own, shared, inHistory);
   await writeNote(ana, 'Other', shared.markdown);
   const earlier = await writeNote(ana, 'Earlier', `${inHistory.markdown} ${'words '.repeat(200)}`);
@@ -50,7 +53,8 @@ it('emptying the bin immediately deletes files that nothing else uses', async ()
 it('files are kept while a window shows them or a laptop is offline, until the user chooses not to wait', async () => {
   const members = await groupOf('Ana', 'Bo', 'Chen');
   const [first, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
-  const [shown, other] = [png(), png()];
+  const shown = png();
+  const other = png();
   const shownNote = await noteWith(members, shown);
   const otherNote = await noteWith(members, other);
 
@@ -76,7 +80,8 @@ it('files are kept while a window shows them or a laptop is offline, until the u
 it('a file is kept on all laptops if an offline one has used it in a draft', async () => {
   const members = await groupOf('Ana', 'Bo', 'Chen');
   const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
-  const [needed, unneeded] = [png(), png()];
+  const needed = png();
+  const unneeded = png();
   const note = await noteWith(members, needed, unneeded);
   const draft = await writeNote(chen, 'Train', '.');
   await chen.call('unplug', {});

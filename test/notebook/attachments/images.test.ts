@@ -44,7 +44,9 @@ it('a 20 MB image is pending until a majority has it, causes no election, and is
 
 it('a new member gets the images in notes and the bin, and a laptop that leaves takes none to its next cluster', async () => {
   const [ana] = (await laptops.cluster('Ana')) as Members;
-  const [shown, binned, unused] = [await addImage(ana), await addImage(ana), await addImage(ana)];
+  const shown = await addImage(ana);
+  const binned = await addImage(ana);
+  const unused = await addImage(ana);
   await writeNote(ana, 'Plan', shown.markdown);
   await ana.call('notes.delete', { note: await writeNote(ana, 'Old', binned.markdown) });
   const bo = await laptops.start({ name: 'Bo' });
@@ -64,7 +66,8 @@ it('a new member gets the images in notes and the bin, and a laptop that leaves 
 
 it('a backup includes images from notes but not from the bin, whether it is restored or imported', async () => {
   const [ana] = (await laptops.cluster('Ana')) as Members;
-  const [shown, binned] = [await addImage(ana), await addImage(ana)];
+  const shown = await addImage(ana);
+  const binned = await addImage(ana);
   await writeNote(ana, 'Plan', shown.markdown, png().markdown);
   await ana.call('notes.delete', { note: await writeNote(ana, 'Old', binned.markdown) });
   const path = join(await laptops.folder(), 'camp.raftpad');

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { changedLines, type ComparedLine } from '../../../src/notebook/catalog/changed-lines.ts';
 
-const [milk, room] = ['@Ana buys milk', '@Ana books the room'];
+const milk = '@Ana buys milk';
+const room = '@Ana books the room';
 const many = Array.from({ length: 80 }, (_, n) => `${milk} for table ${n}`);
 
 const linesOf = (lines: readonly string[], signature = ''): ComparedLine[] =>
@@ -25,7 +26,8 @@ it.each([
 });
 
 it('pairs a reworded line with its original, but never pairs different comments', () => {
-  const [before, after] = [linesOf([room, milk]), linesOf([`${milk} today`])];
+  const before = linesOf([room, milk]);
+  const after = linesOf([`${milk} today`]);
   expect(changedLines(before, after, mentionsIn)).toEqual({
     added: [],
     reworded: [[before[1], after[0]]],

@@ -19,7 +19,8 @@ async function write(title: string, text = '.'): Promise<string> {
 const textOf = async (note: string): Promise<string> => (await ana.call('notes.read', { note, local: true })).text;
 
 it('the tag index is updated after edits and deletions', async () => {
-  const [first, second] = [await write('A', '#Travel #food'), await write('B')];
+  const first = await write('A', '#Travel #food');
+  const second = await write('B');
   expect((await ana.call('tags.notes', { tag: 'TRAVEL' })).notes).toEqual([first]);
   await appendText(ana, second, ' #travel');
   expect((await ana.call('tags.list', {})).tags).toEqual([
@@ -51,7 +52,9 @@ it('renaming a note to a title with quotation marks keeps the front matter of no
 });
 
 it('links keep pointing to the note that had the title first', async () => {
-  const [older, linking, newer] = [await write('Kiosk'), await write('C', 'See [[Kiosk]]'), await write('Kiosk')];
+  const older = await write('Kiosk');
+  const linking = await write('C', 'See [[Kiosk]]');
+  const newer = await write('Kiosk');
   expect([await targetOf('KIOSK'), (await ana.call('notes.backlinks', { note: newer })).links]).toEqual([older, []]);
   await ana.call('notes.rename', { note: newer, title: 'Kiosk B' });
   expect((await ana.call('notes.backlinks', { note: older })).links).toEqual([
@@ -60,7 +63,9 @@ it('links keep pointing to the note that had the title first', async () => {
 });
 
 it('links keep their targets when a title is duplicated, corrected or swapped', async () => {
-  const [budget, plan, linking] = [await write('Budget'), await write('Plan'), await write('D', '[[Plan]] [[Budget]]')];
+  const budget = await write('Budget');
+  const plan = await write('Plan');
+  const linking = await write('D', '[[Plan]] [[Budget]]');
   for (const title of ['Budget', 'Plan', 'Budget']) {
     await ana.call('notes.rename', { note: plan, title });
     expect([await textOf(linking), await targetOf('Plan'), await targetOf('Budget')]).toEqual([
@@ -74,7 +79,8 @@ it('links keep their targets when a title is duplicated, corrected or swapped', 
 });
 
 it('updating a link inserts no bidi marks, and does not move its note in the list', async () => {
-  const [note, linking] = [await write('Fees'), await write('E', 'See [[Fees]] and pay 120')];
+  const note = await write('Fees');
+  const linking = await write('E', 'See [[Fees]] and pay 120');
   const facts = async (): Promise<unknown> => {
     const line = (await ana.call('notes.list', {})).notes.find((each) => each.note === linking)!;
     return [line.changedIndex, line.changedAtMs];
@@ -90,13 +96,11 @@ it('updating a link inserts no bidi marks, and does not move its note in the lis
 
 it('an offline rename restores no deleted notes, and merges with other edits to the linking lines', async () => {
   const [eva, bo] = (await laptops.cluster('Eva', 'Bo', 'Chen')) as [MemberProcess, MemberProcess];
-  const [map, codes, old, minutes, own] = [
-    await writeNote(eva, 'Map', 'North'),
-    await writeNote(eva, 'Codes', '[[Map]]'),
-    await writeNote(eva, 'Old', '[[Map]]'),
-    await writeNote(eva, 'Minutes', 'nine, see [[Map]]'),
-    await writeNote(eva, 'Own', 'Top'),
-  ];
+  const map = await writeNote(eva, 'Map', 'North');
+  const codes = await writeNote(eva, 'Codes', '[[Map]]');
+  const old = await writeNote(eva, 'Old', '[[Map]]');
+  const minutes = await writeNote(eva, 'Minutes', 'nine, see [[Map]]');
+  const own = await writeNote(eva, 'Own', 'Top');
   await bo.call('notes.list', { linearizable: true });
   await bo.call('unplug', {});
   await bo.call('notes.edit', { note: own, splices: [{ from: 3, to: 3, insert: ' [[Map]]' }] });

@@ -24,7 +24,8 @@ it("a new search cancels the same client's previous search, but not other client
     versions: { edits: () => expect.fail('A visitor may not search the history.') },
     agenda: { withOpenTasks: () => Promise.resolve(new Set()) },
   });
-  const [ana, bo] = [{}, {}];
+  const ana = {};
+  const bo = {};
   const find = (client: object, text: string, limit = 20) => search.find(client, { text, limit, operators: false });
   const [first, others, all, second] = await Promise.all([
     find(ana, 'umbrella'),

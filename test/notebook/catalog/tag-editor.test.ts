@@ -65,7 +65,8 @@ it('undoing a tag merge reverts only the affected notes, and keeps later edits',
 });
 
 it('removing a tag can be undone, and a deleted note does not block the others', async () => {
-  const [kept, deleted] = [await writeNote(eva, 'C', 'Tea\n\n#drink\n'), await writeNote(eva, 'D', '#drink')];
+  const kept = await writeNote(eva, 'C', 'Tea\n\n#drink\n');
+  const deleted = await writeNote(eva, 'D', '#drink');
   const { change } = await eva.call('tags.remove', { tag: 'drink' });
   await appendText(eva, kept, 'and cake');
   await eva.call('notes.delete', { note: deleted });
@@ -121,7 +122,9 @@ it('renaming a tag in 500 notes loses no words from colleagues who are typing or
   while (notes.length < 500)
     notes.push(...(await Promise.all(Array.from({ length: 50 }, () => writeNote(ana, 'Day', 'Tents #trip/gear')))));
   expect(await bo.call('tags.tree', { withinMs: 0 })).toMatchObject({ isComplete: false });
-  const [typed, shared, other] = [notes[250]!, notes[100]!, await writeNote(ana, 'Other', 'Maps')];
+  const typed = notes[250]!;
+  const shared = notes[100]!;
+  const other = await writeNote(ana, 'Other', 'Maps');
   await chen.call('notes.list', { linearizable: true, ...longTimeout });
   await chen.call('unplug', {});
   await chen.call('notes.edit', { note: other, splices: [{ from: 4, to: 4, insert: ' #trip' }] });

@@ -52,7 +52,8 @@ function deliver(a: End, b: End): void {
 
 describe('A draft link', () => {
   it('sends only frames that earlier releases understand, until the peer announces draft support', () => {
-    const [ana, bo] = [new End().open(), new End()];
+    const ana = new End().open();
+    const bo = new End();
     ana.links.send(peer, { type: 'led' });
     expect(ana.sent.map(({ type }) => type)).toEqual(['condition']);
     deliver(ana, bo);
@@ -63,7 +64,8 @@ describe('A draft link', () => {
   });
 
   it('drops messages for a member that stops reading, then resets both ends', () => {
-    const [ana, bo] = [new End().open(), new End().open()];
+    const ana = new End().open();
+    const bo = new End().open();
     deliver(ana, bo);
     const bytes = new Uint8Array(networkLimits.draftMessageBytes * 0.6);
     for (let i = 0; i < 10; i += 1)

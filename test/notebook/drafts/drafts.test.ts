@@ -120,7 +120,8 @@ it('a returning laptop gets notes and cursors from its only neighbour, and keeps
   await away.end('SIGTERM');
   await ana.until('two vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
   const long = Array.from({ length: 20_000 }, (_, i) => `第 ${i} 行 of a long note\n`).join('');
-  const [plan, book] = [await writeNote(ana, 'Plan', 'Monday\n'), await writeNote(ana, 'Book', long)];
+  const plan = await writeNote(ana, 'Plan', 'Monday\n');
+  const book = await writeNote(ana, 'Book', long);
   await crash([bo], ana);
   const chen = await realLaptops.restart(away);
   await untilShown(chen, plan, 'Monday\n');

@@ -66,7 +66,8 @@ it('text wiped without a majority is kept in the local history, and can be resto
 
 it('a local backup contains everything the user sees, and restores with its attachments and history', async () => {
   const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as Two;
-  const [plan, old] = [await writeNote(ana, 'Plan', 'Monday\n'), await writeNote(ana, 'Old', 'Over\n')];
+  const plan = await writeNote(ana, 'Plan', 'Monday\n');
+  const old = await writeNote(ana, 'Old', 'Over\n');
   const binned = await writeNote(ana, 'Binned', 'Needed after all\n');
   await ana.call('notes.delete', { note: binned });
   await loseMajority(ana, bo);

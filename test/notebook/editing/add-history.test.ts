@@ -13,7 +13,9 @@ const historyOf = (machine: Machine) =>
   runToCompletion(versionsOf(machine.find(note)!.past())).map(({ atMs, after }) => [atMs, after.length]);
 
 it('a history that needs several commands is completed after an interruption, and its warnings are added once', async () => {
-  const [source, target, count] = [machineWithNote(), machineWithNote(), 1_200];
+  const source = machineWithNote();
+  const target = machineWithNote();
+  const count = 1_200;
   const edit = (i: number) => ({ base: i, sequence: i + 1, atMs: (i + 1) * limits.revisionPauseMs });
   for (let i = 0; i < count; i += 1)
     source.run({ type: 'edit-note', note, ...edit(i), changes: i === 0 ? [[0, 'a']] : [i, [0, 'a']] });

@@ -85,7 +85,8 @@ it.each(['an edit', 'a new note'])(
 );
 
 it('after a restart, no sequence number is used while an edit from the previous run could still commit', async () => {
-  const [notes, sent] = [machineWithNote(), new Array<Command>()];
+  const notes = machineWithNote();
+  const sent = new Array<Command>();
   let introduced = (): void => undefined;
   const introduction = new Promise<void>((resolve) => (introduced = resolve));
   const propose = (command: Command): void => void sent.push(command);

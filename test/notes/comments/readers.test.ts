@@ -94,7 +94,8 @@ it("comment hashes cover only other people's signed comments, and do not depend 
 });
 
 it.each([diffText, changeBetweenTexts])('%o never splits a comment mark', (difference) => {
-  const [before, after] = [`a {==b c==}${by('Bo', 'x y')} d`, `a b {==c==}${by('Ana', 'x y')}${by('Bo', 'x z')} d`];
+  const before = `a {==b c==}${by('Bo', 'x y')} d`;
+  const after = `a b {==c==}${by('Ana', 'x y')}${by('Bo', 'x z')} d`;
   const isInMark = (text: string, at: number): boolean =>
     criticMarksIn(text).some(({ from, to }) => from < at && at < to);
   const changes = difference(textOf(before), textOf(after));

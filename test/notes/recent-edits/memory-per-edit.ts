@@ -22,7 +22,8 @@ function localText(edits: number): object {
 }
 
 function bytesPerEdit(write: (edits: number) => object): number {
-  const [notes, edits] = [10, 2_000];
+  const notes = 10;
+  const edits = 2_000;
   const kept = [write(edits)]; // compiles the code
   const before = usedBytes();
   for (let note = 0; note < notes; note += 1) kept.push(write(edits));

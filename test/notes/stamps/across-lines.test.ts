@@ -45,10 +45,8 @@ it.each(seeds(1))('a change refined across lines produces the same text as the l
     Array.from({ length: random.below(count) }, () => random.pick(['a', 'to', ' ', ' ', '\n', '水', '😀'])).join('');
   for (let run = 0; run < 2_000; run++) {
     const parts = [words(12), words(12), words(12)];
-    const [before, after] = [
-      textOf(parts.join('')),
-      textOf(parts.map((part) => (random.chance(0.8) ? part : '') + words(5)).join('')),
-    ];
+    const before = textOf(parts.join(''));
+    const after = textOf(parts.map((part) => (random.chance(0.8) ? part : '') + words(5)).join(''));
     const changes = refineAcrossLines(changeBetweenTexts(before, after), before);
     expect(changes.apply(before).toString()).toBe(after.toString());
   }

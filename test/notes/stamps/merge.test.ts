@@ -40,8 +40,11 @@ describe('an edit', () => {
   });
 
   it('produces the same lines in the log as in a draft', () => {
-    const [log, ana, random] = [new Laptop(logWriter(1)), new Laptop('ana'), new Random(2)];
-    let [committed, draft] = [noteWith('a\nb\nc'), noteWith('a\nb\nc')];
+    const log = new Laptop(logWriter(1));
+    const ana = new Laptop('ana');
+    const random = new Random(2);
+    let committed = noteWith('a\nb\nc');
+    let draft = noteWith('a\nb\nc');
     for (let sequence = 1; sequence <= 600; sequence += 1) {
       const from = random.below(draft.text.length + 1);
       const changes = {
@@ -50,7 +53,8 @@ describe('an edit', () => {
         insert: random.pick(['', 'a', 'bb', '\n']),
       };
       const name = { editor: 'ana', sequence, atMs: 0 };
-      [committed, draft] = [log.edit(committed, changes, name), ana.edit(draft, changes, name)];
+      committed = log.edit(committed, changes, name);
+      draft = ana.edit(draft, changes, name);
       const plain = (note: StampedNote): string =>
         stampedLinesOf(note)
           .map(({ id, stamp, edit }) => `${id} ${stamp.step} ${edit?.sequence}`)
@@ -102,14 +106,17 @@ describe('a merge', () => {
 
   it("keeps another person's committed word when an edit is replayed", () => {
     const { ana, bo } = laptops();
-    const [base, name] = [noteWith('Bring:'), ana.nextEdit()];
+    const base = noteWith('Bring:');
+    const name = ana.nextEdit();
     const ordered = bo.edit(bo.append(base, ' tents'), { from: 12, insert: ' milk' }, name);
     expect(textOf(bo.merge(ordered, ana.repeat(base, { from: 6, insert: ' milk' }, name)))).toContain('tents');
   });
 
   it('applies a replayed edit only once', () => {
     const { ana, bo } = laptops();
-    const [base, name, edit] = [noteWith('List'), ana.nextEdit(), { from: 4, insert: '\nmi' }];
+    const base = noteWith('List');
+    const name = ana.nextEdit();
+    const edit = { from: 4, insert: '\nmi' };
     const draft = ana.append(ana.repeat(base, edit, name), 'lk');
     expect(textOf(bo.merge(bo.edit(base, edit, name), draft))).toBe('List\nmilk');
   });
@@ -126,14 +133,16 @@ describe('a merge', () => {
   it('produces a single conflict if two laptops merge the same line, in either order', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('We meet');
-    const [ten, eight] = [chen.append(base, ' at ten'), ana.append(base, ' at eight')];
+    const ten = chen.append(base, ' at ten');
+    const eight = ana.append(base, ' at eight');
     expect(textOf(chen.merge(ana.merge(ten, eight), bo.merge(eight, ten)))).toBe('We meet at eight\nWe meet at ten');
   });
 
   it('keeps a line that both sides wrote identically when one then deletes its own copy', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('Plan\nWe meet');
-    const [anas, bos] = [ana.append(base, ' at ten'), bo.append(base, ' at ten')];
+    const anas = ana.append(base, ' at ten');
+    const bos = bo.append(base, ' at ten');
     const both = chen.merge(anas, bos);
     for (const [laptop, own] of [
       [ana, anas],
@@ -164,10 +173,8 @@ describe('a merge', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('');
     bo.nowMs += 1;
-    const [anas, bos] = [
-      retitle(base, 'Trip', ana.nextStamp(), ana.nextEdit()),
-      retitle(base, 'Camp', bo.nextStamp(), bo.nextEdit()),
-    ];
+    const anas = retitle(base, 'Trip', ana.nextStamp(), ana.nextEdit());
+    const bos = retitle(base, 'Camp', bo.nextStamp(), bo.nextEdit());
     const merges = [chen.merge(chen.append(base, 'a'), anas), chen.merge(anas, bos), chen.merge(bos, anas)];
     expect(merges.map(({ title }) => title.text)).toEqual(['Trip', 'Camp', 'Camp']);
   });
@@ -186,7 +193,8 @@ describe('a merge', () => {
         (note, laptop) => laptop.append(note, `\n${laptop.name}`),
         noteWith('List'),
       );
-    const [a, b] = [written('a'), written('b')];
+    const a = written('a');
+    const b = written('b');
     const merged = laptops().ana.merge(a, b);
     expect(merged.vector.size).toBeLessThan(maxWriters);
     expect(covers(merged.vector, b.vector)).toBe(true);

@@ -41,7 +41,8 @@ class Weeks {
   #written = 0;
 
   constructor(seed: number, options: { readonly anyLine: boolean; readonly breaks: number }) {
-    [this.#random, this.#options] = [new Random(seed), options];
+    this.#random = new Random(seed);
+    this.#options = options;
     const names = Array.from({ length: 2 + (seed % 6) }, (_, i) => `L${i}`);
     this.#log = new StampedLog('#\n#', names);
     this.#notes = new Map(names.map((name) => [new Laptop(name), this.#log.committed]));

@@ -93,7 +93,9 @@ it.each<[string, (machine: Machine) => unknown]>([
 
 it('in the log of an earlier release, a full bin evicts the earliest deletions first, but never the latest', () => {
   const machine = new Machine();
-  const [first, second, third] = [note, otherNote, 'c'.repeat(32)] as const;
+  const first = note;
+  const second = otherNote;
+  const third = 'c'.repeat(32);
   const inBin = () => machine.deletedNotes().map(({ note: id }) => id);
   for (const id of [first, second, third]) {
     machine.run({ type: 'create-note', note: id, title: '' });
@@ -171,7 +173,8 @@ function afterDeletion(level: number, mark: { readonly moved?: true }): Machine 
 }
 
 it('the bin distinguishes a moved note from a deleted one, even after a snapshot', () => {
-  const [moved, deleted] = [afterDeletion(4, { moved: true }), afterDeletion(4, {})];
+  const moved = afterDeletion(4, { moved: true });
+  const deleted = afterDeletion(4, {});
   expect(moved.digest()).not.toBe(deleted.digest());
   const restorer = new StateRestorer();
   restorer.push(snapshotOf(moved));
@@ -180,6 +183,7 @@ it('the bin distinguishes a moved note from a deleted one, even after a snapshot
 });
 
 it('a move is an ordinary deletion at feature level 3, matching members that predate the flag', () => {
-  const [moved, deleted] = [afterDeletion(3, { moved: true }), afterDeletion(3, {})];
+  const moved = afterDeletion(3, { moved: true });
+  const deleted = afterDeletion(3, {});
   expect([moved.digest(), snapshotOf(moved)]).toEqual([deleted.digest(), snapshotOf(deleted)]);
 });

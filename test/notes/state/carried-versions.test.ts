@@ -40,7 +40,9 @@ const firstIndex = (machine: Machine) => versionsIn(machine)[0]!.index;
 describe('Carried versions', () => {
   it('go before a revision without changing the note, even if they need several commands', () => {
     const machine = machineWith('tents');
-    const [summary, first, long] = [machine.summary(note), firstIndex(machine), 'x'.repeat(600_000)];
+    const summary = machine.summary(note);
+    const first = firstIndex(machine);
+    const long = 'x'.repeat(600_000);
     add(machine, { versions: [version(first, 0, 0, long), version(first, 0, long.length, 'huts')] });
     expect(textsIn(machine)).toEqual([long, 'huts', 'tents']);
     expect(versionsIn(machine).map(({ authors }) => authors[0]?.id)).toEqual([zoe, zoe, 'ann']);

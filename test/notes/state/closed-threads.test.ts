@@ -24,7 +24,8 @@ const record = (closed: ClosedThread): Command => ({
 const closeAll = (closed: ClosedThread[]) => applyThreadChanges([], { closed, retracted: [] });
 
 it('closed threads are in the snapshot and the digest', () => {
-  const [machine, other] = [machineWithNote(), machineWithNote()];
+  const machine = machineWithNote();
+  const other = machineWithNote();
   machine.run(record(thread));
   other.run(record({ ...thread, by: 'Bo' }));
   expect(machine.digest()).not.toBe(other.digest());

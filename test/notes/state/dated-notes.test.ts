@@ -22,7 +22,8 @@ describe('A dated note', () => {
   });
 
   it('is an ordinary note at feature level 1, matching members that predate the flag', () => {
-    const [marked, plain] = [machineAfter(1, { dated: true }), machineAfter(1, {})];
+    const marked = machineAfter(1, { dated: true });
+    const plain = machineAfter(1, {});
     expect([marked.digest(), snapshotOf(marked)]).toEqual([plain.digest(), snapshotOf(plain)]);
   });
 });

@@ -11,7 +11,8 @@ describe('applying random commands', () => {
     let edited = 0;
     await fc.assert(
       fc.property(drafts, (chosen) => {
-        const [one, two] = [new NotesState(), new NotesState()];
+        const one = new NotesState();
+        const two = new NotesState();
         for (const state of [one, two]) state.configured(['m', 'ann']);
         const commands: unknown[] = [...ids.map((note) => ({ type: 'create-note', note, title: '' })), ...chosen];
         commands.forEach((draft, i) => {

@@ -150,7 +150,8 @@ describe('a draft', () => {
   it('consumes the sequence number of an edit that it repeats, but not later ones', () => {
     const { ana, bo } = laptops();
     const log = new StampedLog('List');
-    const [name, edit] = [log.nextEdit('ana'), appending(log.committed, '\nmilk')];
+    const name = log.nextEdit('ana');
+    const edit = appending(log.committed, '\nmilk');
     const late = log.editing(name, edit);
     log.bring(ana.repeat(log.committed, edit, name, true));
     expect(log.run(late, 'ana')).toEqual(noEffect('duplicate-edit'));
@@ -247,7 +248,8 @@ describe('a rejected draft changes nothing', () => {
 
 describe('after a recovery', () => {
   function recoveredAndLost(): { recovered: StampedLog; lost: StampedLog } {
-    const [recovered, lost] = [new StampedLog('List'), new StampedLog('List')];
+    const recovered = new StampedLog('List');
+    const lost = new StampedLog('List');
     lost.type('bo', { from: 4, insert: '\nmilk' });
     recovered.beginEpoch({ index: 3, member: 'ana' }, 2);
     recovered.restart();

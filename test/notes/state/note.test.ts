@@ -68,7 +68,8 @@ describe('editing a note', () => {
 
   it('an edit that grows while it is rebased is rejected as too old when the work exceeds the limit', () => {
     const machine = machineWithNote();
-    const [length, others] = [10_000, 3_000];
+    const length = 10_000;
+    const others = 3_000;
     machine.edit('ann', 1, 0, [[0, 'x'.repeat(length)]]);
     // Each insertion splits the deletion at one more place.
     for (let n = 0; n < others; n += 1)

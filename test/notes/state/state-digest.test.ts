@@ -13,7 +13,8 @@ it('several pending digests share their work, hashing each version of a note onl
 
   using hashText = vi.spyOn(Hasher.prototype, 'text');
   const digests = captures.map((capture) => runToCompletion(capture.steps()));
-  const [before, after] = [digests[0], state.digest()];
+  const before = digests[0];
+  const after = state.digest();
   expect(digests).toEqual([before, before, after, after]);
   expect(after).not.toBe(before);
   expect(hashText.mock.calls.filter(([text]) => text === note)).toHaveLength(2);

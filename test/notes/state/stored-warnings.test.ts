@@ -16,7 +16,8 @@ function bringGuess(machine: Machine, alter = (draft: StampedNote) => draft): Ou
 }
 
 it('a merge warning is part of the snapshot and the digest until it is resolved', () => {
-  const [machine, without] = [machineWithNote(), machineWithNote()];
+  const machine = machineWithNote();
+  const without = machineWithNote();
   let brought: StampedNote;
   bringGuess(machine, (draft) => (brought = draft));
   bringGuess(without, () => ({ ...brought, warnings: [] }));

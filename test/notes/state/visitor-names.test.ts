@@ -41,7 +41,8 @@ it.each([
   ['that is too long', 4, [{ visitor: 'M'.repeat(limits.visitorNameLength + 1), at: 0 }]],
   ['at a negative position', 4, [{ visitor: 'Mia', at: -1 }]],
 ])('a visitor name %s is ignored, but the edit is still applied', (_, level, authors) => {
-  const [named, plain] = [machineWithNote('Plan', level), machineWithNote('Plan', level)];
+  const named = machineWithNote('Plan', level);
+  const plain = machineWithNote('Plan', level);
   addLine(named, authors);
   addLine(plain);
   expect(snapshotOf(named).equals(snapshotOf(plain))).toBe(true);

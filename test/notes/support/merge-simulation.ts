@@ -275,7 +275,8 @@ export class Window {
     else if (dice < 0.5) {
       // Several cursors at once.
       const to = this.#wholeAt(from + random.below(length - from + 1));
-      const [one, two] = [tokens.fresh(), tokens.fresh()];
+      const one = tokens.fresh();
+      const two = tokens.fresh();
       this.#edit(
         [
           { from, insert: one },

@@ -72,7 +72,8 @@ describe('two concurrent edits', () => {
       const rebased = rebaseAll(own, accepted);
       const textOf = (edits: readonly Edit[]): string =>
         edits.reduce((sum, { changes }) => changes.apply(sum), text).toString();
-      const [one, other] = [textOf([accepted, ...rebased.edits]), textOf([...own, rebased.accepted])];
+      const one = textOf([accepted, ...rebased.edits]);
+      const other = textOf([...own, rebased.accepted]);
       if (one !== other) expect.fail(`${one} and ${other}: ${JSON.stringify({ text, own, accepted })}`);
     }
   });

@@ -146,7 +146,8 @@ describe('the connection to the member', () => {
 });
 
 test('held calls wait for the member and keep their order, while those of the editors fail as in a restart', async () => {
-  const [connection, port] = [new MemberConnection(), new FakePort()];
+  const connection = new MemberConnection();
+  const port = new FakePort();
   let release = (): void => undefined;
   connection.holdCallsUntil(new Promise((resolve) => (release = resolve)));
   const created = connection.call('notes.create', { title: 'Plan' });

@@ -39,6 +39,7 @@ it.each([
   ['a‸b‸c', 'Enter', 'ac</summary>\n‸'],
   ['a‸b', 'Paste:"c\nd"', 'ac d‸b</summary>'],
 ])('in the summary %j, %j does not create a second summary', (summary, key, after) => {
-  const [start, end] = ['<details>\n<summary>', '\n\ntext\n\n</details>'];
+  const start = '<details>\n<summary>';
+  const end = '\n\ntext\n\n</details>';
   expect(Keyboard.at(`${start}${summary}</summary>${end}`).press(key).text).toBe(start + after + end);
 });

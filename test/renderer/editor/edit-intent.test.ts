@@ -14,7 +14,8 @@ import { Keyboard, freezeTime } from './support/keyboard.ts';
 
 freezeTime();
 
-const [thread, words] = ['k3f9x2', '"nine" → "ten"'];
+const thread = 'k3f9x2';
+const words = '"nine" → "ten"';
 const editor = (): Keyboard =>
   Keyboard.at(`We meet ‸at {==nine==}${writeComment({ name: 'Bo', time, thread }, words)} sharp‸.`, synchronization(0));
 

@@ -19,7 +19,8 @@ function folded(text: string): EditorState {
 }
 
 function shown(state: EditorState): string {
-  let [text, position] = ['', 0];
+  let text = '';
+  let position = 0;
   foldedRanges(state).between(0, state.doc.length, (from, to) => {
     text += `${state.sliceDoc(position, from)}…`;
     position = to;

@@ -194,7 +194,8 @@ describe.each([formattingEn, formattingZhCN])('The slash menu (in the language o
   it('lists twelve formats, with the rest under its last entry', async () => {
     const keys = Keyboard.at('/‸');
     const { options } = (await suggestions(source, keys))!;
-    const [common, more] = [options.slice(0, -1), options.at(-1)!];
+    const common = options.slice(0, -1);
+    const more = options.at(-1)!;
     expect(common).toHaveLength(12);
     if (typeof more.apply === 'function') more.apply(keys.view, more, 0, 1);
     const rest = (await source(new CompletionContext(keys.state, 1, true)))!.options;

@@ -30,11 +30,9 @@ it('an unsent comment stays on a passage that is edited, even if another line ha
 });
 
 describe('while a colleague cuts and pastes', () => {
-  const [line, above, below] = [
-    '- Pay the carpenter today\n',
-    '- Check the tent and the pegs\n',
-    '- Cancel the bus\n- Book the hut\n',
-  ];
+  const line = '- Pay the carpenter today\n';
+  const above = '- Check the tent and the pegs\n';
+  const below = '- Cancel the bus\n- Book the hut\n';
   const signature = { name: 'Ana', time: '2027-01-08T10:00:00Z' };
 
   function startComment(words = 'carpenter'): EditorState {

@@ -45,7 +45,8 @@ it('a keystroke changes the visible text only at the cursor, exposes no marks, a
         keyboard.dispatch({ selection: { anchor, head }, userEvent: 'select.pointer' });
       }
       keyboard.dispatch({ annotations: isolateHistory.of('full') });
-      const [key, clipboard] = [notes.pick(keys), notes.pick(clipboards)];
+      const key = notes.pick(keys);
+      const clipboard = notes.pick(clipboards);
       const { state: before, text } = Object.assign(keyboard, { clipboard });
       if (isException(before, key, clipboard)) continue;
       const { state: after } = keyboard.press(key);
@@ -106,10 +107,8 @@ function allowedTexts(state: EditorState, key: string, clipboard: string, length
   const { from, to, empty } = state.selection.main;
   const letters = lettersOf(state);
   const all = joined(letters);
-  const [start, end] = [
-    joined(letters.filter((each) => each.to <= from)),
-    joined(letters.filter((each) => each.from >= to)),
-  ];
+  const start = joined(letters.filter((each) => each.to <= from));
+  const end = joined(letters.filter((each) => each.from >= to));
   if (key.startsWith('Alt-')) return [sorted(all)];
   if (key.startsWith('"')) return [start + key.slice(1, -1).trim() + end];
   if (key === 'Paste') return [start + clipboard.replace(/[\s*]/g, '') + end];

@@ -15,7 +15,8 @@ const after = (text: string, keys: string): Keyboard =>
 
 /** Returns the text with each folded range wrapped in `⟦` and `⟧`. */
 function withFolds({ state }: Keyboard): string {
-  let [text, position] = ['', 0];
+  let text = '';
+  let position = 0;
   foldedRanges(state).between(0, state.doc.length, (from, to) => {
     text += `${state.sliceDoc(position, from)}⟦${state.sliceDoc(from, to)}⟧`;
     position = to;

@@ -72,7 +72,8 @@ it.each(seeds(40))('restoring everything, in any order, gives the earlier text e
 
 it('Restore replaces a single passage, and refuses if it has changed since it was shown', () => {
   const { changes, apply, differences } = visit('We lost 950 books. We open at 9.', 'We lost 905 books. We open at 8.');
-  const [{ texts }, [books, hour]] = [changes, differences()];
+  const { texts } = changes;
+  const [books, hour] = differences();
   apply({ changes: { from: 30, to: 31, insert: '7' }, annotations });
   expect(changes.restoreChange(texts, hour!)).toBeNull();
   expect(apply(changes.restoreChange(texts, books!)!)).toBe('We lost 950 books. We open at 7.');
@@ -96,7 +97,8 @@ it.each([
   ['Bring', 'Bring\ntents\nrope‸‸\nsoup', 's', 'Bring\nropes'],
 ])('after %j has become %j, typing %j leaves %j to restore', (seen, marked, typed, expected) => {
   const { changes, apply } = visit(seen, marked.replaceAll('‸', ''));
-  let [from, to] = [marked.indexOf('‸'), marked.lastIndexOf('‸') - 1];
+  let from = marked.indexOf('‸');
+  let to = marked.lastIndexOf('‸') - 1;
   for (const insert of typed) {
     apply({ changes: { from, to, insert } });
     from = to = from + 1;
@@ -152,7 +154,8 @@ it("the user's own writing is not listed as a change until a colleague deletes i
   });
   expect(changes.isEmpty).toBe(true);
   apply({ changes: { from: 6, to: 13 }, annotations });
-  const [{ texts }, [removal]] = [changes, differences()];
+  const { texts } = changes;
+  const [removal] = differences();
   expect([changes.hasRemovals, texts]).toEqual([true, { seen: 'Tents. Boats.', present: 'Tents.' }]);
   apply({ changes: { from: 0, insert: 'Soup\n' }, annotations });
   expect(apply(changes.restoreChange(texts, removal!)!)).toBe('Soup\nTents. Boats.');
@@ -162,7 +165,8 @@ it("the user's own writing is not listed as a change until a colleague deletes i
 it.each(['before', 'during'])(
   "accepting a suggestion that arrived %s the visit is not listed as someone else's change",
   (when) => {
-    const [seen, suggested] = ['Hello. We sold 950.', 'We sold {==950==}{>>"950" → "905"<<}.'];
+    const seen = 'Hello. We sold 950.';
+    const suggested = 'We sold {==950==}{>>"950" → "905"<<}.';
     const { changes, apply } = visit(seen, when === 'before' ? suggested : seen);
     if (when === 'during') apply({ changes: { from: 0, to: seen.length, insert: suggested }, annotations });
     apply({ changes: { from: 8, to: suggested.length - 1, insert: '905' } });

@@ -40,7 +40,8 @@ class Story {
   readonly #spot: number;
 
   constructor(review: LiveReview, random: Random) {
-    [this.#review, this.#random] = [review, random];
+    this.#review = review;
+    this.#random = random;
     this.#spot = 1 + random.below(wordsIn(sentence).length);
     this.miasPhrase = this.#draw([...miasWords], 4);
   }
@@ -86,7 +87,8 @@ class Story {
     const { ana } = this.#review;
     const phrase = this.#draw(this.#unused, 3);
     const keys = this.#place(ana, phrase.join(' '), ['over', 'over', 'after', 'before', 'end', 'delete', 'line']);
-    const [inText, onCards] = [wordsIn(ana.text), this.#suggestedWords()];
+    const inText = wordsIn(ana.text);
+    const onCards = this.#suggestedWords();
     ana.type(keys.slice(0, 1));
     const stillOnCards = onCards.filter((word) => this.#suggestedWords().includes(word) && !inText.includes(word));
     const remaining = [...wordsIn(ana.text), ...stillOnCards];
@@ -108,7 +110,8 @@ class Story {
     }));
     const wordAt = (index: number) => words[Math.max(0, Math.min(words.length - 1, index))] ?? { from: 0, to: 0 };
     const index = this.#spot - 1 + this.#random.below(3);
-    const [{ from, to }, last] = [wordAt(index), wordAt(index + this.#random.below(2))];
+    const { from, to } = wordAt(index);
+    const last = wordAt(index + this.#random.below(2));
     const end = `${text}\n`.indexOf('\n', to);
     const way = this.#random.pick(ways);
     const [anchor, head, keys] = {
@@ -173,7 +176,8 @@ it.each(runs)('no word is invented, cut, repeated or lost (seed %i)', async (see
   const story = new Story(review, random);
   const { miasPhrase, anasPhrases, removed, accepted, log } = story;
   const suggested = new Set<string>();
-  let [lastText, mostCards] = [note, 0];
+  let lastText = note;
+  let mostCards = 0;
   await play(review, [story.mia(), story.ana()], random.pick([1, 1, 4, 12]), () => {
     for (const [before, after] of review.wordings)
       for (const word of wordsIn(after!)) if (!wordsIn(before!).includes(word)) suggested.add(word);

@@ -71,7 +71,8 @@ it('adding a table column creates a single suggestion', () => {
 it.each(seeds(30))('the parts of a reworded report, accepted in any order, give the new wording (seed %i)', (seed) => {
   const random = new Random(seed);
   const report = randomReport(random);
-  const [before, after] = [`Start\n\n${report}\n\nEnd`, `Begin\n\n${randomlyEdited(random, report)}\n\nEnd`];
+  const before = `Start\n\n${report}\n\nEnd`;
+  const after = `Begin\n\n${randomlyEdited(random, report)}\n\nEnd`;
   const keys = reworded(before, after);
   expect(withoutCriticMarks(textOf(keys))).toBe(before);
   if (!after.includes(report)) expect(cardsOf(keys.state).length).toBeGreaterThan(1);
@@ -105,7 +106,8 @@ it('Replace all makes one suggestion per match, and is refused beyond 1,000', ()
 
 it('a suggestion in a long table or list is checked against its neighbours only', () => {
   const excerpt = (note: string): string => {
-    const [doc, at] = [Text.of(note.split('\n')), note.indexOf('x')];
+    const doc = Text.of(note.split('\n'));
+    const at = note.indexOf('x');
     const { head, from, to } = wholeBlocksAround(doc, ParsedNote.of(note).tree, { from: at, to: at + 1 });
     return head + note.slice(from, to);
   };

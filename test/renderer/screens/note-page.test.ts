@@ -43,10 +43,8 @@ it('a wide formula and a wide table declare their width, so that they can be sca
 });
 
 it('links resolve to headings, blocks and footnotes, even in a later note', () => {
-  const [plan, costs] = [
-    { note: '1', title: 'Plan' },
-    { note: '2', title: 'Costs' },
-  ];
+  const plan = { note: '1', title: 'Plan' };
+  const costs = { note: '2', title: 'Costs' };
   const page = new NotePage([plan, costs]);
   page.add(plan, '[[Costs#Day 2 Boats]] [[Costs#^abc]] [[Costs#Gone]] [a](#top) b[^1]\n\n# Top\n\n[^1]: Ibid.');
   page.add(costs, '# Top\n## Day 2: Boats\n- rope ^abc');

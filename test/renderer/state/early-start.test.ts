@@ -8,8 +8,12 @@ vi.stubGlobal('$state', (value: unknown) => value);
 afterAll(() => vi.unstubAllGlobals());
 
 function begin(sessions: Record<string, { isSettled: boolean; wasEdited: boolean }>, listed: readonly string[]) {
-  const [reopened, down, loaded] = [signal(), signal(), signal()];
-  const [connection, close, takeRecorded] = [new MemberConnection(), vi.fn(), vi.fn()];
+  const reopened = signal();
+  const down = signal();
+  const loaded = signal();
+  const connection = new MemberConnection();
+  const close = vi.fn();
+  const takeRecorded = vi.fn();
   const find = (note: string) => (listed.includes(note) ? { note } : null);
   const start = new EarlyStart({
     connection,

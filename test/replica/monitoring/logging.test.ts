@@ -12,7 +12,9 @@ afterEach(async () => {
 it('a member logs membership changes, purges, elections and draft routing to standard error, without note text', async () => {
   vi.stubEnv('RAFTPAD_LOG', 'debug');
   const members = await laptops.clusterOf(['Ana', 'Bo', 'Chen'].map((name) => ({ name, votes: 'keep' })));
-  const [ana, bo, chen] = [members[0]!, members[1]!, members[2]!];
+  const ana = members[0]!;
+  const bo = members[1]!;
+  const chen = members[2]!;
   let stdout = '';
   bo.child.stdout!.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
   await expect.poll(() => bo.output).toMatch(new RegExp(`info membership change.* promote ${chen.status.self.member}`));

@@ -63,7 +63,10 @@ export function reset(index: number, term: number, ...entries: LogEntry[]): LogW
 export function applyWrites(start: LogContents, writes: readonly LogWrite[]): LogContents {
   let { base, hardState: state, entries } = start;
   for (const write of writes) {
-    if (write.resetTo !== null) [base, entries] = [write.resetTo, []];
+    if (write.resetTo !== null) {
+      base = write.resetTo;
+      entries = [];
+    }
     const { truncateFrom } = write;
     if (truncateFrom !== null) entries = [...entries].filter(({ index }) => index < truncateFrom);
     entries = [...entries, ...write.entries];

@@ -20,7 +20,8 @@ export async function fill(
     const { entries: found, hardState } = restored;
     const own = [...found].reverse().find(({ kind }) => kind === 'command');
     if (own?.kind !== 'command') throw new Error('a new cluster has been named by a command');
-    let { index, sequence } = { index: found.length, sequence: Number(own.sequence) };
+    let index = found.length;
+    let sequence = Number(own.sequence);
     let batch: LogEntry[] = [];
     const flush = (): Promise<void> => {
       const entries = batch;

@@ -151,7 +151,8 @@ describe('laptops without a majority', () => {
       office.wait(300, 100);
     };
     press();
-    const [sent, written] = [record(office), a.writtenBytes + b.writtenBytes];
+    const sent = record(office);
+    const written = a.writtenBytes + b.writtenBytes;
     press();
     const sizes = sent.map(({ message }) =>
       'bytes' in message ? message.bytes.length : JSON.stringify(message).length,

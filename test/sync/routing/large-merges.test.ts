@@ -20,7 +20,8 @@ function append(laptop: TestLaptop, insert: string): void {
 /** A and B have changed a long note in these rooms. Their background jobs do not finish until `finishJobs`. */
 function diverged(...rooms: string[]) {
   const office = new Office({ laptops: 5, text });
-  const [a, b] = [office.laptop('A'), office.laptop('B')];
+  const a = office.laptop('A');
+  const b = office.laptop('B');
   move(office, 'ABCDE');
   move(office, ...rooms);
   a.edit(note, { from: 0, to: 'Paragraph'.length, insert: 'Chapter' });

@@ -9,7 +9,8 @@ import { Office } from './support/office.ts';
 /** Returns a group at feature level 2 in which Bo has written a line while offline. */
 function groupWithDraft() {
   const office = new Office({ laptops: 3, text: 'Bring tea\nMeet at nine', featureLevel: 2 });
-  const [ana, bo] = [office.laptop('A'), office.laptop('B')];
+  const ana = office.laptop('A');
+  const bo = office.laptop('B');
   const meet = (room: string): void => {
     office.arrange(room);
     office.wait(8_000);
@@ -68,7 +69,8 @@ it.each([
   'after an update from level %i, an uncertain merge notifies both authors, and the log stores %i merge warnings',
   (featureLevel, warnings) => {
     const office = new Office({ laptops: 3, text: '- [ ] Book the bus', featureLevel });
-    const [ana, bo] = [office.laptop('A'), office.laptop('B')];
+    const ana = office.laptop('A');
+    const bo = office.laptop('B');
     office.arrange('AC');
     office.wait(8_000);
     ana.edit(note, { from: 3, to: 4, insert: 'x' });

@@ -199,9 +199,11 @@ it.each([
     const office = new Office({ laptops: 2, text });
     move(office, 'AB');
     move(office, 'A', 'B');
-    const [ana, bo] = [office.laptops[typist]!, office.laptops[remover]!];
+    const ana = office.laptops[typist]!;
+    const bo = office.laptops[remover]!;
     change(ana, 'winter', '', ', soup');
-    const [session, from] = [bo.session(note), text.indexOf('food')];
+    const session = bo.session(note);
+    const from = text.indexOf('food');
     bo.local.editMechanically(session, [{ from, to: from + 'food, '.length, insert: '' }], office.nowMs);
     bo.local.changed(session);
     office.wait(3_000);
@@ -319,7 +321,8 @@ describe('a deletion', () => {
     'by %s is overridden by a concurrent edit, even one that the deleting laptop forwards to the log',
     (_name, deleterName, writerName) => {
       const { office } = officeIn([]);
-      const [deleter, writer] = [office.laptop(deleterName), office.laptop(writerName)];
+      const deleter = office.laptop(deleterName);
+      const writer = office.laptop(writerName);
       remove(deleter);
       change(writer, 'Catering ', '800', '950');
       move(office, 'AB');

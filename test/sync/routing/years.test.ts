@@ -27,7 +27,8 @@ class Years {
     const free = [...wanted].slice(day % 60 === 0 ? 0 : oldLines);
     const take = () => free.splice(day % 60 === 0 ? 0 : office.random.below(free.length), 1)[0];
     for (const laptop of office.laptops) {
-      const [changed, deleted] = [take(), wanted.size > maxLines ? take() : undefined];
+      const changed = take();
+      const deleted = wanted.size > maxLines ? take() : undefined;
       if (changed !== undefined) this.replace(laptop, changed, changed.replace(/v\d+$/, `v${day}`));
       if (deleted !== undefined) this.replace(laptop, deleted, null);
       const { length } = laptop.text(note)!;

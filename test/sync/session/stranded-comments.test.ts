@@ -5,7 +5,8 @@ import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { LocalDocument } from '../../../src/sync/session/local-document.ts';
 
 const comment = (name: string): string => writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, 'Hm');
-const [question, answer] = [comment('Ana'), comment('Bo')];
+const question = comment('Ana');
+const answer = comment('Bo');
 
 /** Pushes each change from a window that has only seen `base`, and checks that the log's edits give the same text. */
 function afterPushes(base: string, ...specs: ChangeSpec[]): string {

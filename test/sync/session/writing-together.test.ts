@@ -22,7 +22,8 @@ async function writeTogether(seed: number): Promise<string | null> {
   const random = new Random(seed);
   const count = 2 + random.below(3);
   const agendas = Array.from({ length: count }, (_, person): Task[] => {
-    const [item, word] = [words[2 * person]!, words[2 * person + 1]!];
+    const item = words[2 * person]!;
+    const word = words[2 * person + 1]!;
     const tasks: Task[] = [
       { type: 'word', line: -1, keys: ['\n', '-', ' ', ...Array.from(item)] },
       { type: 'word', line: 1, keys: Array.from(` ${word}`) },

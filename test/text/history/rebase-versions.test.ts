@@ -7,7 +7,8 @@ const textOf = (text: string): Text => Text.of(text.split('\n'));
 
 /** Returns the text of a version that changed `base` to `own`, once it includes the changes that led to `theirs`. */
 function rebased(base: string, own: string, theirs: string): string | undefined {
-  const [before, after] = [textOf(base), textOf(own)];
+  const before = textOf(base);
+  const after = textOf(own);
   const origin = { index: 1, atMs: 0, durationMs: 0, isRestore: false, authors: [] };
   const version = { ...origin, before, after, back: changeBetweenTexts(after, before) };
   const steps = rebaseVersions([version], before, textOf(theirs));

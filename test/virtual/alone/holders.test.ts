@@ -68,7 +68,8 @@ it('deletions are only here until another laptop has them', async () => {
   const [ana] = await group.open();
   const count = async (): Promise<number> =>
     countDeletionsOnlyHere((await group.call(ana, 'bin.list', {})).notes, ana.member.status());
-  const [earlier, shared] = [await group.office.createNote('Tents'), await group.office.createNote('Rope', 'Long')];
+  const earlier = await group.office.createNote('Tents');
+  const shared = await group.office.createNote('Rope', 'Long');
   await group.call(ana, 'notes.delete', { note: earlier });
   await group.rooms();
   const { note: own } = await group.call(ana, 'notes.create', { title: 'Train' });

@@ -128,7 +128,8 @@ describe('an import without a majority', () => {
 
   it("adds a backup's notes with their pins, and their history and closed comments once it is repeated with a majority", async () => {
     const [ana, bo] = await group.open();
-    const [note, path] = [await group.office.createNote('First'), '/stick/a.raftpad'];
+    const note = await group.office.createNote('First');
+    const path = '/stick/a.raftpad';
     await group.call(ana, 'notes.pin', { note, pinned: true });
     await group.rooms('ABC');
     await group.call(bo, 'notes.append', { note, text: 'Second', committed: true });

@@ -9,7 +9,8 @@ const date = '2027-01-08';
 const template = '## Done\n\n- \n\n## Next\n\n- \n';
 const under = (heading: string, line: string, text = template): string =>
   text.replace(`${heading}\n\n- `, `${heading}\n\n- ${line}`);
-const [ofAna, ofBo] = [under('Done', 'Fixed the pump'), under('Next', 'Order seals')];
+const ofAna = under('Done', 'Fixed the pump');
+const ofBo = under('Next', 'Order seals');
 const both = under('Next', 'Order seals', ofAna);
 
 const start = async (laptop: Laptop, text: string): Promise<string> =>

@@ -78,7 +78,8 @@ describe('the reminder about work that is only on this laptop', () => {
 
   it('covers what a laptop with the only vote has committed', async () => {
     const [ana, bo] = await group.open({ laptops: 2, votes: 'shrink' });
-    const [shared, own] = [await group.office.createNote('Tents'), await group.office.createNote('Rope', 'Own')];
+    const shared = await group.office.createNote('Tents');
+    const own = await group.office.createNote('Rope', 'Own');
     await group.office.time.finish(bo.member.lifecycle.requireCluster().parts.shutdown.begin());
     await group.rooms();
     await write(ana, own);

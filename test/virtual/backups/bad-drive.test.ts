@@ -18,7 +18,8 @@ function limitDrive(capacity: number, code = 'ENOSPC'): void {
     disk.paths().reduce((sum, path) => sum + (path.startsWith(folder) ? disk.contentOf(path).length : 0), 0);
   const freeBytes = (): number => Math.max(0, capacity - usedBytes());
   const { files } = o.ana.member.lifecycle.requireCluster().parts.storage;
-  const [freeSpace, open] = [files.freeSpace.bind(files), disk.open.bind(disk)];
+  const freeSpace = files.freeSpace.bind(files);
+  const open = disk.open.bind(disk);
   vi.spyOn(files, 'freeSpace').mockImplementation((path) =>
     path.startsWith(folder) && code === 'ENOSPC'
       ? Promise.resolve({ freeBytes: freeBytes(), totalBytes: 1e9 })
@@ -74,7 +75,8 @@ describe('a full drive', () => {
     await o.choose();
     await workFor(10);
     const before = o.filesIn();
-    const [video, photo] = [await o.attach('Video', 7e5), await o.attach('Photo', 9e3)];
+    const video = await o.attach('Video', 7e5);
+    const photo = await o.attach('Photo', 9e3);
     expect(await o.backUp()).toBe('full');
     expect(await o.restore([old.name, photo.name])).toMatchObject({ opened: 2, incompleteNotes: ['Video'] });
     const after = o.filesIn();
@@ -161,7 +163,8 @@ describe('a half-synced folder', () => {
   it('restores whichever file it lacks, and names each attachment that it cannot supply', async () => {
     await o.setUp();
     await o.passDays(7);
-    const [lease, video] = [await o.attach('Lease', 1_000), await o.attach('Video', 2_000)];
+    const lease = await o.attach('Lease', 1_000);
+    const video = await o.attach('Video', 2_000);
     await o.backUp();
     await o.write('1');
     await o.backUp();
@@ -177,7 +180,8 @@ describe('a half-synced folder', () => {
 
   it('names the attachments that only the bin or an earlier version has', async () => {
     await o.setUp(1, { choose: false });
-    const [binned, edited] = [await o.attach('Binned', 1_000), await o.attach('Edited', 2_000)];
+    const binned = await o.attach('Binned', 1_000);
+    const edited = await o.attach('Edited', 2_000);
     await o.call('notes.delete', { note: binned.note });
     await o.passDays(1);
     await o.call('notes.edit', { note: edited.note, splices: [{ from: 0, to: 30, insert: '' }], committed: true });

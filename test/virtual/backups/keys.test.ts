@@ -110,7 +110,8 @@ describe('an encrypted folder', () => {
 
   it('lets the readable files of release 0.10 expire, except one that was renamed to keep it', async () => {
     await o.setUp(1, { choose: false });
-    const [earlier, renamed] = [await saveEarlierFile(), await saveEarlierFile('Keep Office')];
+    const earlier = await saveEarlierFile();
+    const renamed = await saveEarlierFile('Keep Office');
     await o.write('1');
     await o.choose();
     expect([filesWith('Office'), (await o.restore()).text]).toEqual([[renamed, earlier], '10']);
@@ -121,7 +122,8 @@ describe('an encrypted folder', () => {
 
 it('a drive that release 0.10 has filled gets room even for the new folders', async () => {
   await o.setUp(1, { choose: false });
-  const [oldest, last] = [await saveEarlierFile('Office', '2020-01-01'), await saveEarlierFile()];
+  const oldest = await saveEarlierFile('Office', '2020-01-01');
+  const last = await saveEarlierFile();
   const { disk } = o.ana;
   const makeDirectory = disk.makeDirectory.bind(disk);
   vi.spyOn(disk, 'makeDirectory').mockImplementation((path) =>
@@ -156,7 +158,8 @@ describe('the backups that nothing expires', () => {
 
   it('include those of a lost laptop, whose files its successor leaves alone', async () => {
     await o.setUp();
-    const [lost, fresh] = [o.filesIn(), await o.newLaptop()];
+    const lost = o.filesIn();
+    const fresh = await o.newLaptop();
     await o.call('backup.restore', { path: lost[0]! }, fresh);
     o.ana = fresh;
     await o.encrypt(otherBackupKey);

@@ -62,7 +62,8 @@ describe('a scan of a backup folder', () => {
 describe('restoring an automatic backup', () => {
   it('brings back the bin with its attachments, but not those of a note erased at noon', async () => {
     await o.setUp(1, { choose: false });
-    const [binned, erased] = [await o.addFile(Buffer.from('Binned')), await o.addFile(Buffer.from('Erased'))];
+    const binned = await o.addFile(Buffer.from('Binned'));
+    const erased = await o.addFile(Buffer.from('Erased'));
     await o.write(binned.link);
     const contract = await o.office.createNote(erased.link, 'Contract');
     await o.choose();
@@ -71,7 +72,8 @@ describe('restoring an automatic backup', () => {
     await o.call('backup.save', { path: `${folder}/by hand.raftpad` });
     await o.quit();
 
-    const [fresh, colleague] = [await o.newLaptop(), await o.newLaptop()];
+    const fresh = await o.newLaptop();
+    const colleague = await o.newLaptop();
     await o.call('backup.restore', { path: await o.proposedOn(fresh) }, fresh);
     await o.call('bin.restore', { note: o.note }, fresh);
     expect(attachmentsOn(fresh)).toEqual([binned.name]);
@@ -163,12 +165,10 @@ describe('after joining the group of a lost laptop', () => {
 
   it('only the unsent work comes back', async () => {
     await o.setUp(3);
-    const [edited, deleted, erased, pinned] = [
-      await o.office.createNote('a', 'Edited'),
-      await o.office.createNote('b', 'Deleted'),
-      await o.office.createNote('c', 'Erased'),
-      await o.office.createNote('d', 'Pinned'),
-    ];
+    const edited = await o.office.createNote('a', 'Edited');
+    const deleted = await o.office.createNote('b', 'Deleted');
+    const erased = await o.office.createNote('c', 'Erased');
+    const pinned = await o.office.createNote('d', 'Pinned');
     const fresh = await loseLaptop(
       async () => {
         await o.write('37 nests ');
@@ -195,7 +195,8 @@ describe('after joining the group of a lost laptop', () => {
 
   it('work that only the lost laptop had committed comes back too', async () => {
     await o.setUp(2);
-    const [edited, erased] = [await o.office.createNote('a', 'Edited'), await o.office.createNote('b', 'Erased')];
+    const edited = await o.office.createNote('a', 'Edited');
+    const erased = await o.office.createNote('b', 'Erased');
     // Bo gives up his vote as he quits, so Ana commits alone.
     await o.office.time.finish(o.office.laptops[1]!.quit());
     const fresh = await loseLaptop(

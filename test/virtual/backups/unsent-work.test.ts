@@ -37,7 +37,8 @@ async function loseOnTrain(work: () => Promise<unknown> = write): Promise<void> 
 }
 
 async function restore(vouch?: boolean) {
-  const [bo, fresh] = [o.office.laptops[1]!, await o.newLaptop()];
+  const bo = o.office.laptops[1]!;
+  const fresh = await o.newLaptop();
   await arrange('BCDEF');
   await o.call('joinByInvite', { link: (await o.call('createInvite', {}, bo)).link }, fresh);
   const path = await o.proposedOn(fresh);
@@ -110,7 +111,8 @@ describe('her unsent work', () => {
 
   it('includes pins and deletions, unless someone has changed that note since', async () => {
     const { bo } = await setUp();
-    const [deleted, edited] = [await o.office.createNote('a', 'Deleted'), await o.office.createNote('b', 'Edited')];
+    const deleted = await o.office.createNote('a', 'Deleted');
+    const edited = await o.office.createNote('b', 'Edited');
     await loseOnTrain(async () => {
       await o.call('notes.pin', { note: o.note, pinned: true });
       for (const note of [deleted, edited]) await o.call('notes.delete', { note });

@@ -78,14 +78,18 @@ class Lesson {
   }
 
   async play(): Promise<ClassResult> {
-    const [office, { radio }, { load, loadMs = 16_000 }] = [this.#office, this.#network, this.#run];
+    const office = this.#office;
+    const { radio } = this.#network;
+    const { load, loadMs = 16_000 } = this.#run;
     const { time, laptops } = office;
     this.#relax();
     await this.#openNote();
     await this.#pass(calmMs, 'typing');
 
     const leader = laptops.find((laptop) => raftOf(laptop).role === 'leader')!;
-    const [firstTerm, firstPacket, endMs] = [raftOf(leader).term, radio.packets, time.nowMs + loadMs];
+    const firstTerm = raftOf(leader).term;
+    const firstPacket = radio.packets;
+    const endMs = time.nowMs + loadMs;
     radio.conditions = { ...idealRadio, ...loads[load]({ time, laptops, leader, random: this.#random.fork(), endMs }) };
     await this.#pass(loadMs, 'typing');
     const packetsPerSecond = Math.round((1_000 * (radio.packets - firstPacket)) / loadMs);
@@ -124,7 +128,8 @@ class Lesson {
   }
 
   async #openNote(): Promise<void> {
-    const [{ time, laptops }, { language, isWatched }] = [this.#office, this.#run];
+    const { time, laptops } = this.#office;
+    const { language, isWatched } = this.#run;
     const note = (this.#note = await this.#office.createNote(this.#noteWith([])));
     for (const laptop of laptops.slice(0, -maxTypists)) {
       const { epoch, version } = await time.finish(laptop.call('notes.open', { note }));
@@ -161,7 +166,8 @@ class Lesson {
   }
 
   #goOn(laptop: Laptop, typist: ProseTypist): void {
-    const [{ time }, { typed, window }] = [this.#office, typist];
+    const { time } = this.#office;
+    const { typed, window } = typist;
     typist.goOn(time.nowMs);
     if (typist.typed === typed) return;
     time.after(100, () => {

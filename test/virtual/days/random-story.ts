@@ -19,7 +19,8 @@ export async function playRandomStory(seed: number): Promise<DayResult> {
   const ledger = new Ledger(2);
   const base = words.note();
   ledger.acknowledge(wordsIn([base]));
-  const [a, b] = [randomActions(base, words, ledger, random), randomActions(base, words, ledger, random)];
+  const a = randomActions(base, words, ledger, random);
+  const b = randomActions(base, words, ledger, random);
   const order = random.pick(orders.filter((each) => each !== defaultOrder));
   const ending = await playStory({ base, a, b }, order, seed);
   const audit = ledger.audit([ending.text]);

@@ -8,7 +8,8 @@ it.each([
 ])('the bin of %s who joins after a deletion', async (_who, invite, titles) => {
   const group = await SplitGroup.open({ laptops: 1 });
   const [ana] = group.laptops;
-  const [note, later] = [await group.create(ana, 'Answers', '1 b, 2 d'), await group.create(ana, 'Scribble', '')];
+  const note = await group.create(ana, 'Answers', '1 b, 2 d');
+  const later = await group.create(ana, 'Scribble', '');
   await group.call(ana, 'notes.delete', { note });
   const newcomer = await group.addLaptop();
   await group.arrange('AB');

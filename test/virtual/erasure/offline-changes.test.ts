@@ -119,7 +119,8 @@ it('it stays in his inbox until he decides, and only he has its attachments unti
     const name = await group.office.time.finish(attachmentStore.add(Buffer.from(content), file));
     await group.replace(laptop, note, '', `[File](attachments/${name})\n`);
   };
-  const [wanted, unwanted] = [await group.create(ana, 'A', ''), await group.create(ana, 'B', '')];
+  const wanted = await group.create(ana, 'A', '');
+  const unwanted = await group.create(ana, 'B', '');
   await attach(ana, wanted, 'Old offer');
   await attach(ana, unwanted, 'Spare offer');
   await group.arrange('ABC');

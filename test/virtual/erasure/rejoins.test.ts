@@ -27,7 +27,8 @@ describe.each([
     const restored = await create('Restored');
     const undone = await create('Deletion undone');
     const changed = await create('Changed and deleted');
-    const [pinned, untouched] = [await create('Pinned'), await create('Untouched')];
+    const pinned = await create('Pinned');
+    const untouched = await create('Untouched');
     await group.call(ana, 'notes.delete', { note: restored });
     await group.office.gather();
     await group.arrange('AB');
@@ -45,7 +46,8 @@ describe.each([
     await group.arrange('ABC');
     for (const laptop of story.rejoining === 'Chen' ? [chen] : [ana, bo]) await group.rejoin(laptop);
 
-    const [restoredTexts, changedText] = [['Deletion undone text', 'Restored text'], 'Changed and deleted words'];
+    const restoredTexts = ['Deletion undone text', 'Restored text'];
+    const changedText = 'Changed and deleted words';
     const hasDeleterRejoined = (story.deleter === 'Chen') === (story.rejoining === 'Chen');
     expect({ notes: textsOn(chen), bin: binOn(chen), recovered: await group.recovered(keeper) }).toEqual(
       hasDeleterRejoined

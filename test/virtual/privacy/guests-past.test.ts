@@ -92,7 +92,8 @@ it.each(['this release', 'release 0.10'])('a guest admitted by %s has the past s
 it("a guest who takes a member's name finds no earlier closed thread in their inbox", async () => {
   const group = await SplitGroup.open({ laptops: 2 });
   const [ana, bo] = group.laptops;
-  const [earlier, later] = [commented('aaaaaa', 'Secret remark'), commented('bbbbbb', 'Later remark')];
+  const earlier = commented('aaaaaa', 'Secret remark');
+  const later = commented('bbbbbb', 'Later remark');
   const note = await group.create(ana, 'Exam', `${earlier}\n\n${later}`);
   await group.replace(bo, note, earlier, 'quorum');
   const guest = await admitGuest(group);

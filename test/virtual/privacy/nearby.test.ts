@@ -18,7 +18,8 @@ const namesSeenBy = ({ member }: Laptop): string[] =>
 
 it('a new group is listed by name for a while, and later admits a newcomer without one', async () => {
   const group = await SplitGroup.open({ laptops: 1 });
-  const [bo, chen] = [await group.addLaptop(), await group.addLaptop()];
+  const bo = await group.addLaptop();
+  const chen = await group.addLaptop();
   await group.arrange('BC');
   expect(JSON.stringify(chen.member.nearby().alone)).not.toContain('"Bo"');
   await group.call(bo, 'create', { clusterName: 'Layoffs' });
@@ -61,7 +62,8 @@ it('a laptop that is alone in a café can decline a stranger, who learns no name
 it('a laptop that starts a group, but then joins another, does not show that one’s names', async () => {
   const group = await SplitGroup.open({ laptops: 1 });
   const [ana] = group.laptops;
-  const [bo, stranger] = [await group.addLaptop(), await group.addLaptop()];
+  const bo = await group.addLaptop();
+  const stranger = await group.addLaptop();
   await group.arrange('AB');
   await group.call(bo, 'create', { clusterName: 'Mistake' });
   await group.call(bo, 'leave', {});

@@ -309,10 +309,8 @@ it("a note that the traveller withdrew is also withdrawn from the team's link, e
 it('work and revocations from before a second recovery carry over', async () => {
   const group = await SplitGroup.open({ laptops: 5 });
   const [ana, , chen, dee, eva] = group.laptops;
-  const [note, purged] = [
-    await group.office.createNote('one\n\ntwo\n\nthree'),
-    await group.office.createNote('secret'),
-  ];
+  const note = await group.office.createNote('one\n\ntwo\n\nthree');
+  const purged = await group.office.createNote('secret');
   const { invite } = await group.call(chen, 'createInvite', {});
   await group.arrange('ABD', 'CE');
   await group.recover(chen);

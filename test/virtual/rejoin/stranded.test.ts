@@ -19,7 +19,8 @@ async function allAlone(laptops: number) {
 it.each([0, 30, 60])('two laptops that rejoin each other %i ms apart end up in one group', async (gapMs) => {
   const group = await allAlone(2);
   const [ana, bo] = group.laptops;
-  const [anasEpoch, bosEpoch] = [epochOf(ana)!, epochOf(bo)!];
+  const anasEpoch = epochOf(ana)!;
+  const bosEpoch = epochOf(bo)!;
   const first = ana.call('rejoin', { epoch: bosEpoch });
   await group.office.time.pass(gapMs);
   await group.call(bo, 'rejoin', { epoch: anasEpoch });

@@ -174,7 +174,8 @@ it('unsent edits, titles, pins, deletions and restored notes of a laptop that wa
   const group = await SplitGroup.open({ laptops: 3 });
   const [ana, bo] = group.laptops;
   const note = await group.office.createNote(plan);
-  const [deleted, restored] = [await group.office.createNote('deleted'), await group.office.createNote('restored')];
+  const deleted = await group.office.createNote('deleted');
+  const restored = await group.office.createNote('restored');
   await group.call(ana, 'notes.delete', { note: restored });
   await group.office.gather();
   await group.arrange();
@@ -210,7 +211,8 @@ it('an entry that only the recovering leader had is not mistaken for the team’
 it('the second laptop from an epoch does not undo what people did after the first one had rejoined', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const [ana, bo, chen] = group.laptops;
-  const [kept, purged] = [await group.office.createNote('kept'), await group.office.createNote('draft')];
+  const kept = await group.office.createNote('kept');
+  const purged = await group.office.createNote('draft');
   await group.arrange('AB');
   await group.recover(chen);
   await group.call(ana, 'notes.delete', { note: kept });

@@ -60,7 +60,8 @@ export class ProseTypist {
   }
 
   #keysOfWord(): string[] {
-    const [random, { words, space, stop }] = [this.#random, this.#language];
+    const random = this.#random;
+    const { words, space, stop } = this.#language;
     const start = this.typed.endsWith(stop) && random.chance(0.6) ? '\n' : space;
     const word = start + random.pick(words) + (random.chance(0.3) ? stop : '');
     return Array.from(word).flatMap((key) => (random.chance(0.04) ? ['q', '\b', key] : key));

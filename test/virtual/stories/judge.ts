@@ -41,7 +41,8 @@ function isRightText({ right }: Story, text: string): boolean {
 
 /** Only the order of conflicting versions and of new lines may differ. The lines of `base` must keep their order. */
 export function hasSameLines(text: string, other: string, base = ''): boolean {
-  const [a, b] = [parseConflicts(text), parseConflicts(other)];
+  const a = parseConflicts(text);
+  const b = parseConflicts(other);
   const sorted = ({ plain, quoted }: typeof a): string =>
     [...plain, ...quoted]
       .filter((line) => line !== '')

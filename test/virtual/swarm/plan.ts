@@ -32,7 +32,8 @@ const outageMs = 7_000;
 /** Long enough for members to take a snapshot because nobody is typing. */
 const breakMs = 30_000;
 /** One step of every 25th seed takes a note close to its size limit. */
-const [seedsPerLargeNote, fillingStep] = [25, 40];
+const seedsPerLargeNote = 25;
+const fillingStep = 40;
 const usualChance = 0.28;
 const chances: Partial<Record<Feature | Fault, number>> = { writing: 0.7, partition: 0.9, recovery: 0 };
 

@@ -116,7 +116,8 @@ describe('a link', () => {
 
   it('is saved without its keys, and ends if its secret is damaged', async () => {
     const { time, ana, call } = await setUpSharedTag();
-    const [path, files] = [`${dataPath}/visits.json`, ana.disk.forThisProcess(() => Promise.resolve())];
+    const path = `${dataPath}/visits.json`;
+    const files = ana.disk.forThisProcess(() => Promise.resolve());
     const json = Buffer.from(await readWholeFile(path, files)).toString();
     expect(json).not.toContain('keys');
     await writeFileDurably(path, Buffer.from(json.replace(/(?<="secret":")[^"]+/, '')), files);

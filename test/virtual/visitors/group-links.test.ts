@@ -135,7 +135,8 @@ describe('a stored link that dates from release 0.4', () => {
   async function restartWith({ ana, time, mia }: Scene, name: string, change: (file: never) => object): Promise<void> {
     await time.finish(ana.quit());
     ana.disk.restartProcess();
-    const [path, files] = [`${dataPath}/${name}`, ana.disk.forThisProcess()];
+    const path = `${dataPath}/${name}`;
+    const files = ana.disk.forThisProcess();
     const file = JSON.parse(Buffer.from(await readWholeFile(path, files)).toString()) as never;
     await writeFileDurably(path, Buffer.from(JSON.stringify(change(file))), files);
     await time.finish(ana.start());

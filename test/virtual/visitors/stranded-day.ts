@@ -13,7 +13,8 @@ import { VisitorPage } from './page.ts';
 import { Reader } from './reader.ts';
 
 const stepsOfPerson = 6;
-const [firstSecret, firstPublic] = [0x4e00, 0x7000];
+const firstSecret = 0x4e00;
+const firstPublic = 0x7000;
 const secretRuns = /[\u4e00-\u6fff]+/g;
 const rooms = [['ABC'], ['ABC'], ['A', 'BC'], ['AB', 'C'], ['AC', 'B'], []];
 /** The text before and after the words of a remark. */
@@ -79,7 +80,8 @@ class StrandedDay {
     await this.#office.gather();
 
     // Otherwise, a host that sent nothing would pass.
-    const [laptop, window] = [laptops[2]!, windows[2]!];
+    const laptop = laptops[2]!;
+    const window = windows[2]!;
     await time.pass(5_000);
     this.#delete(window, spansOf(window.text, /%%|<!--|-->|[\u4e00-\u6fff]/g));
     await time.pass(5_000);
@@ -143,7 +145,8 @@ class StrandedDay {
   async #addRemark(window: NoteWindow): Promise<void> {
     const ends = spansOf(window.text, /[\u7000-\u9fff]$/gm).filter(({ to }) => !isInRemark(window.text, to));
     if (ends.length === 0 || pairsIn(window.text) === null) return;
-    const [{ to }, [open, close]] = [this.#random.pick(ends), this.#random.pick(frames)];
+    const { to } = this.#random.pick(ends);
+    const [open, close] = this.#random.pick(frames);
     window.replace({ from: to, to, insert: open + close });
     await this.#typeSecrets(window, to + open.length);
   }

@@ -146,7 +146,8 @@ function withChips(html: string): string {
     /(?<=<a href="attachments\/([\w.]+)")[^>]*>(.*?)<\/a>/gs,
     (_link, name: string, label: string) => {
       const file = savedFileName(name, decodeHTML(label.replace(/<[^>]*>/g, '')));
-      const [words, type] = [label.replace(directionControls, ''), escapeHtml(shownTypeOf(file))];
+      const words = label.replace(directionControls, '');
+      const type = escapeHtml(shownTypeOf(file));
       return ` class="file" download="${escapeHtml(file)}">${words} <small>${type}</small></a>`;
     },
   );

@@ -47,7 +47,9 @@ class LastSeen {
   #saving: ReturnType<typeof setTimeout> | undefined;
 
   constructor(app: AppState, note: string, view: EditorView) {
-    [this.#app, this.#note, this.#view] = [app, note, view];
+    this.#app = app;
+    this.#note = note;
+    this.#view = view;
     this.#changes = new RemoteChanges(sharedTextOf(view.state), app.seenTexts.textOf(note));
     this.#isFirstVisit = (app.seenTexts.textOf(note) ?? '') === '';
     this.#unread = this.#changes;

@@ -96,7 +96,8 @@ export class CommitTimeline {
     // The entry is appended, confirmed by each voter, and committed.
     const stepCount = voters.length + 2;
     const lengthMs = Math.min(longestReplayMs, stepCount * commitStepMs);
-    const [ownMs, appendedMs] = [ownClockMs(line), localClockMs(line)];
+    const ownMs = ownClockMs(line);
+    const appendedMs = localClockMs(line);
     const last = this.#commits.at(-1);
     const taken = last?.term === term ? last.slot : undefined;
     const skipped = taken !== undefined && ownMs < taken.fromMs ? this.#commits.pop() : undefined;

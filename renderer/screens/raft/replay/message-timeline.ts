@@ -95,7 +95,8 @@ export class MessageTimeline {
     const covered = new Set<string>();
     const messages = this.#since(atMs - longestFlightMs - 4 * shortestMs, atMs).flatMap(([flight, position]) => {
       const gapMs = flight.kind === 'heartbeat' ? 3 * shortestMs : shortestMs / 3;
-      const [from, to] = [ids.indexOf(flight.from), ids.indexOf(flight.to ?? '')];
+      const from = ids.indexOf(flight.from);
+      const to = ids.indexOf(flight.to ?? '');
       const key = `${from} ${to} ${flight.kind} ${Math.floor(flight.atMs / gapMs)}`;
       if (covered.has(key)) return [];
       covered.add(key);

@@ -20,10 +20,8 @@ export const commentFreeLines = (source: string): Text => Text.of(source.split('
 export function commentFreeChanges(transaction: Transaction, bare: Text): Splice[] {
   const { startState, newDoc } = transaction;
   return changedLines(transaction).flatMap((lines) => {
-    const [before, after] = [
-      startState.doc.sliceString(lines.from, lines.to),
-      newDoc.sliceString(lines.newFrom, lines.newTo),
-    ];
+    const before = startState.doc.sliceString(lines.from, lines.to);
+    const after = newDoc.sliceString(lines.newFrom, lines.newTo);
     const compare = lines.splices.length === 1 ? singleSplice : wordSplices;
     const splices = [before, after].some(mayHaveCriticMarks)
       ? compare(commentFreeLines(before).toString(), commentFreeLines(after).toString())
@@ -41,7 +39,8 @@ function changedLines({ changes, startState: { doc }, newDoc }: Transaction): Ch
       group = { from: doc.lineAt(from).from, to, newFrom: newDoc.lineAt(newFrom).from, newTo, splices: [] };
       groups.push(group);
     }
-    [group.to, group.newTo] = [doc.lineAt(to).to, newDoc.lineAt(newTo).to];
+    group.to = doc.lineAt(to).to;
+    group.newTo = newDoc.lineAt(newTo).to;
     group.splices.push({ from: from - group.from, to: to - group.from, insert: inserted.toString() });
   });
   return groups;

@@ -58,7 +58,8 @@ function splitAround(reverts: readonly Splice[], edit: Splice, text: Text): Spli
   const touched: Splice[] = [];
   let { from, to } = edit;
   for (let hasGrown = true; hasGrown;) {
-    const [previous, next] = [before.at(-1), after[0]];
+    const previous = before.at(-1);
+    const next = after[0];
     while (from > (previous?.to ?? 0) && !isBreak(from - 1)) from -= 1;
     while (to < (next?.from ?? text.length) && !isBreak(to)) to += 1;
     // An inserted space or line break separates the new text from a revert on one side of it.
@@ -70,7 +71,8 @@ function splitAround(reverts: readonly Splice[], edit: Splice, text: Text): Spli
     const joinsNext = next !== undefined && next.from <= to && (!startsApart(next) || isRetyped(next, edit));
     if (joinsPrevious) touched.unshift(...before.splice(-1));
     if (joinsNext) touched.push(...after.splice(0, 1));
-    [from, to] = [Math.min(from, touched[0]?.from ?? from), Math.max(to, touched.at(-1)?.to ?? to)];
+    from = Math.min(from, touched[0]?.from ?? from);
+    to = Math.max(to, touched.at(-1)?.to ?? to);
     hasGrown = joinsPrevious || joinsNext;
   }
   return { before, touched, after, from, to };
@@ -101,7 +103,8 @@ function isSettledBy(edit: Splice, { from, to, insert }: Splice): boolean {
 /** Editing one of the lines that someone has added leaves the others marked as new. */
 function otherAddedLines(revert: Splice, edit: Splice, text: Text): Splice[] {
   if (!isSmall(revert)) return [];
-  const [first, last] = [text.lineAt(revert.from), text.lineAt(revert.to)];
+  const first = text.lineAt(revert.from);
+  const last = text.lineAt(revert.to);
   const above = {
     from: first.from === revert.from ? first.from : first.to + 1,
     to: Math.min(text.lineAt(edit.from).from, last.from),

@@ -64,10 +64,8 @@ export class RemoteChanges {
   /** Reverts `wanted`, one of the differences in `shown`. Returns null if the passage has changed since. */
   restoreChange(shown: SeenAndCurrentText, wanted: Difference): TransactionSpec | null {
     const { seen, present } = this.texts;
-    const [removed, added] = [
-      shown.seen.slice(wanted.fromA, wanted.toA),
-      shown.present.slice(wanted.fromB, wanted.toB),
-    ];
+    const removed = shown.seen.slice(wanted.fromA, wanted.toA);
+    const added = shown.present.slice(wanted.fromB, wanted.toB);
     const start = ChangeSet.of(wordSplices(shown.seen, seen), shown.seen.length).mapPos(wanted.fromA, 1);
     const difference = wordDifferences(seen, present).find(({ fromA }) => fromA === start);
     if (difference === undefined) return null;

@@ -85,7 +85,8 @@ function isFromOwnPage({ headers: { host = '', origin } }: IncomingMessage): boo
 }
 
 function isSameSecret(given: string, secret: string): boolean {
-  const [a, b] = [Buffer.from(given), Buffer.from(secret)];
+  const a = Buffer.from(given);
+  const b = Buffer.from(secret);
   return a.length === b.length && timingSafeEqual(a, b);
 }
 

@@ -69,7 +69,8 @@ async function readState(blocks: Blocks): Promise<LegacyState> {
   }
   for (let count = 0; count < members; count += 1) {
     const reader = new ByteReader(await blocks.next());
-    const [member, name] = [reader.text(), reader.text()];
+    const member = reader.text();
+    const name = reader.text();
     const addresses: string[] = [];
     while (!reader.atEnd) addresses.push(reader.text());
     state.roster.restore({ member, name, addresses, featureLevel: 1 });
@@ -106,7 +107,8 @@ function readEdit(record: ByteReader, editors: readonly string[]): LegacyEdit {
   const parts: WireChange = [];
   while (!record.atEnd) {
     const head = record.number();
-    const [length, kind] = [Math.floor(head / 4), head % 4];
+    const length = Math.floor(head / 4);
+    const kind = head % 4;
     if (kind === 0) parts.push(length);
     else parts.push(kind === 1 ? [length] : [length, ...record.text().split('\n')]);
   }

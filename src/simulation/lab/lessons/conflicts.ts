@@ -185,7 +185,8 @@ export const olderTerm = {
 
 /** True while Ana leads with “soup” at index 6, and Chen with another entry there. */
 function areBothLeading(view: LabView): boolean {
-  const [own, other] = [entryAt(view, ana, 6), entryAt(view, chen, 6)];
+  const own = entryAt(view, ana, 6);
+  const other = entryAt(view, chen, 6);
   return isLeader(view, ana) && isLeader(view, chen) && own?.text === 'soup' && other !== undefined && other !== own;
 }
 

@@ -2,7 +2,13 @@ import { decodeMoment } from '../moment.ts';
 import type { LabMoment } from '../moment.ts';
 
 /** The members that the lessons refer to by name. */
-export const [ana, bo, chen, dee, eli, fay, gus] = [0, 1, 2, 3, 4, 5, 6] as const;
+export const ana = 0;
+export const bo = 1;
+export const chen = 2;
+export const dee = 3;
+export const eli = 4;
+export const fay = 5;
+export const gus = 6;
 
 /** Returns a moment from the parts of its text (see `encodeMoment`): options, members, seed, time and actions. */
 export function moment(...parts: readonly string[]): LabMoment {

@@ -77,7 +77,8 @@ function signOf({ name, attributes, text }: MathNode): string {
 
 /** Reads the `mrow` of `\left( … \right)`. Returns null for other groups, and for odd brackets as in `\left] 0, 1 \right[`. */
 function fenced({ name, children }: MathNode): [MathNode] | null {
-  const [open, close] = [fenceOf(children[0]), fenceOf(children.at(-1))];
+  const open = fenceOf(children[0]);
+  const close = fenceOf(children.at(-1));
   if (name !== 'mrow' || children.length < 2 || open + close === '') return null;
   if (!isPair(open, close)) return null;
   const inner = children.slice(open === '' ? 0 : 1, close === '' ? undefined : -1);

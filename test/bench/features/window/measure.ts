@@ -38,7 +38,8 @@ export class WindowMeter {
 
   async close(): Promise<void> {
     await this.#desktop?.close();
-    [this.#desktop, this.#window] = [null, null];
+    this.#desktop = null;
+    this.#window = null;
   }
 
   async #open(app: DesktopApp, text: string): Promise<void> {

@@ -39,7 +39,8 @@ class RandomDays {
   }
 
   takeTurn(firstNote: number): void {
-    const [log, random] = [this.#log, this.#random];
+    const log = this.#log;
+    const random = this.#random;
     log.nowMs += random.pick(pausesMs);
     if (random.chance(0.6)) this.#member = random.pick(members);
     if (random.chance(0.3)) this.#note = noteId(firstNote + random.below(3));
@@ -67,7 +68,9 @@ class RandomDays {
   }
 
   #create(hasDrafts: boolean): void {
-    const [log, random, note] = [this.#log, this.#random, this.#note];
+    const log = this.#log;
+    const random = this.#random;
+    const note = this.#note;
     const title = random.pick(titles);
     if (hasDrafts && random.chance(0.5)) {
       const draft = newNote(title, log.nextDraftEdit(this.#member));
@@ -84,7 +87,8 @@ class RandomDays {
   }
 
   #organize(): void {
-    const [log, random] = [this.#log, this.#random];
+    const log = this.#log;
+    const random = this.#random;
     const numbered = log.numbered(this.#member, this.#note);
     const base = Math.max(0, log.document(this.#note)!.version - random.pick([0, 0, 1, 3]));
     this.#send(
@@ -101,7 +105,9 @@ class RandomDays {
   }
 
   #updateLinks(): void {
-    const [log, random, note] = [this.#log, this.#random, this.#note];
+    const log = this.#log;
+    const random = this.#random;
+    const note = this.#note;
     const { text, version: base } = log.document(note)!;
     const links = [...text.toString().matchAll(/(?<=\[\[)[^\]|#[\n]+/g)];
     const oldTitle = links.length === 0 ? 'Plan' : random.pick(links)[0];
@@ -112,7 +118,10 @@ class RandomDays {
   }
 
   #workOnDraft(): void {
-    const [log, random, note, member] = [this.#log, this.#random, this.#note, this.#member];
+    const log = this.#log;
+    const random = this.#random;
+    const note = this.#note;
+    const member = this.#member;
     const key = `${member} ${note}`;
     const draft = this.#drafts.get(key) ?? log.committed(note);
     const stamp = nextStamp(draft.vector, member);
@@ -136,7 +145,9 @@ class RandomDays {
 
   /** Sends an edit to the log, and replays it in the draft. */
   #withUnansweredEdit(draft: StampedNote): StampedNote {
-    const [log, note, editor] = [this.#log, this.#note, this.#member];
+    const log = this.#log;
+    const note = this.#note;
+    const editor = this.#member;
     const stamp = nextStamp(draft.vector, editor);
     const committed = log.committed(note);
     const change = this.#change(committed.text);

@@ -92,7 +92,8 @@ function replacedBlocks(log: LogAuthor): void {
 function blankLines(log: LogAuthor): void {
   log.raiseLevel();
   for (let count = 1; count <= 5; count += 1) {
-    const [id, blanks] = [noteId(count), '\n'.repeat(count)];
+    const id = noteId(count);
+    const blanks = '\n'.repeat(count);
     log.create(id, `tent${blanks}\nList\n${blanks}rope`);
     log.edit('bo', id, wholeText(log, id, `map${blanks}\nList\n${blanks}gas`));
   }
@@ -138,10 +139,8 @@ function mergesInParts(log: LogAuthor): void {
   log.create(note, 'List');
 
   // Two members propose large drafts at once, and the second makes the note too long.
-  const [large, larger] = [
-    appending(note, '\n帐篷 and a tent'.repeat(40_000), 'bo'),
-    appending(note, 'x'.repeat(600_000), 'dee'),
-  ];
+  const large = appending(note, '\n帐篷 and a tent'.repeat(40_000), 'bo');
+  const larger = appending(note, 'x'.repeat(600_000), 'dee');
   for (const [part, command] of large.entries()) {
     log.run('bo', command);
     log.run('dee', ...larger.slice(part, part + 1));

@@ -61,7 +61,8 @@ export function wordsIn(text: string): TextRange[] {
 export function randomEdit(random: Random, text: string): Splice[] {
   const word = random.pick(wordsIn(text));
   const lineOf = (at: number) => ({ from: text.lastIndexOf('\n', at) + 1, to: `${text}\n`.indexOf('\n', at) });
-  const [line, other] = [lineOf(word.from), lineOf(random.pick(wordsIn(text)).from)];
+  const line = lineOf(word.from);
+  const other = lineOf(random.pick(wordsIn(text)).from);
   const source = text.slice(line.from, line.to);
   const insertion = (at: number, insert: string): Splice => ({ from: at, to: at, insert });
   const deletion = { from: line.from - 1, to: line.to, insert: '' };

@@ -92,7 +92,8 @@ function faultOfFolds(action: string, before: EditorSnapshot, after: EditorSnaps
 
 function faultOfHiddenText(action: string, before: EditorSnapshot, after: EditorSnapshot): string | null {
   const { text: shown } = new VisibleText(ParsedNote.of(before.text));
-  const [earlier, later] = [hiddenTextsOf(before.text), hiddenTextsOf(after.text)];
+  const earlier = hiddenTextsOf(before.text);
+  const later = hiddenTextsOf(after.text);
   // A keystroke may have turned a line into code, where nothing is hidden.
   if (earlier.some(({ text }) => shown.includes(text))) return null;
   const gone = earlier.filter(({ text }) => !after.text.includes(text));

@@ -122,7 +122,8 @@ export class LiveReview {
 
   private constructor(text: string) {
     this.note = new LocalDocument(text);
-    [this.mia, this.ana] = [new Writer(this.note, 'Mia'), new Writer(this.note, 'Ana')];
+    this.mia = new Writer(this.note, 'Mia');
+    this.ana = new Writer(this.note, 'Ana');
   }
 
   /** The old and new words of each suggestion in the member's text. */

@@ -102,7 +102,8 @@ export class RandomNoteGenerator {
   }
 
   #list(depth: number): string[] {
-    const [isNumbered, hasBoxes] = [this.#random() < 0.3, this.#random() < 0.3];
+    const isNumbered = this.#random() < 0.3;
+    const hasBoxes = this.#random() < 0.3;
     return this.#some(3, (index) => {
       const marker = isNumbered ? `${index + 1}. ` : '- ';
       const box = hasBoxes ? this.pick(['[ ] ', '[x] ']) : '';

@@ -5,7 +5,13 @@ import type { Lab } from '../../../../src/simulation/lab/lab.ts';
 import type { NamedLesson } from '../../../../src/simulation/lab/lessons/lessons.ts';
 import type { LabEvent, LabView, MemberView, PastMessage } from '../../../../src/simulation/lab/view/view.ts';
 
-const [ana, bo, chen, dee, eli, fay, gus] = [0, 1, 2, 3, 4, 5, 6];
+const ana = 0;
+const bo = 1;
+const chen = 2;
+const dee = 3;
+const eli = 4;
+const fay = 5;
+const gus = 6;
 
 /** What the student sees during a task. */
 export class Screen {

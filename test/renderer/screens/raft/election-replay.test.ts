@@ -6,7 +6,10 @@ import type { TracedMessageKind, TracedRole, TraceLine } from '../../../../src/a
 import { idOf, laptops, line, role, startMs, states } from './example-trace.ts';
 import { PanelWindow } from './panel-window.ts';
 
-const [ana, bo, chen, dee] = [0, 1, 2, 3];
+const ana = 0;
+const bo = 1;
+const chen = 2;
+const dee = 3;
 
 const become = (member: number, ms: number, to: TracedRole, term: number): TraceLine =>
   line(member, ms, { type: 'role', role: to, term, leader: null });
@@ -19,8 +22,10 @@ function answer(kind: TracedMessageKind, isPreVote: boolean) {
     line(candidate, ms + 1, { type: 'received', id: ms, from: idOf(voter) }),
   ];
 }
-const [preVote, noPreVote] = [answer('pre-vote', true), answer('no-vote', true)];
-const [vote, noVote] = [answer('vote', false), answer('no-vote', false)];
+const preVote = answer('pre-vote', true);
+const noPreVote = answer('no-vote', true);
+const vote = answer('vote', false);
+const noVote = answer('no-vote', false);
 
 /** Bo wins with the vote of Chen, and commits its first entry. */
 function boWins(ms: number, term: number): TraceLine[] {

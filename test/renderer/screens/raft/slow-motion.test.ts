@@ -5,7 +5,9 @@ import type { LogLine, TraceLine } from '../../../../src/api/contract.ts';
 import { idOf, line, role, startMs, states } from './example-trace.ts';
 import { PanelWindow } from './panel-window.ts';
 
-const [ana, bo, chen] = [0, 1, 2];
+const ana = 0;
+const bo = 1;
+const chen = 2;
 const t = en.live.panel;
 
 const appended = (ms: number, index: number): TraceLine =>

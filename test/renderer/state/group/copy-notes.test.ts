@@ -27,7 +27,8 @@ it('copied notes keep their titles, comments and attachments, but not their dele
   const [source, target] = await Promise.all([privateNotes(), laptops.start({ name: 'Ana', listen: 'none' })]);
   const path = join(await laptops.folder(), 'offer.pdf');
   await writeFile(path, '%PDF-1.7');
-  const [file, image] = [await source.call('files.add', { path }), await addImage(source)];
+  const file = await source.call('files.add', { path });
+  const image = await addImage(source);
   const text = `{==Tents==}{>>Ana: two?<<} [[Empty]] ${image.markdown} ${fileMarkdown(file.name, 'offer.pdf')}`;
   const note = await writeNote(source, 'Plan: week 3/4?', `A secret. ${text}`);
   await source.call('notes.edit', { note, splices: [{ from: 0, to: 10, insert: '' }] });
@@ -53,10 +54,8 @@ it('copying a note works without a majority, but fails while an attachment is mi
   await joinAt(target, away);
   await everyoneVotes([target, away]);
   await away.end('SIGKILL');
-  const [plain, broken] = [
-    await writeNote(source, 'Plain', 'Words'),
-    await writeNote(source, 'Broken', png().markdown),
-  ];
+  const plain = await writeNote(source, 'Plain', 'Words');
+  const broken = await writeNote(source, 'Broken', png().markdown);
 
   await expect(copyNotes([plain, broken], sourceOf(source), target)).rejects.toMatchObject({
     code: 'attachment-missing',
@@ -97,7 +96,8 @@ it('a move deletes an original only if its copy is complete', async () => {
 
 it('a note with a merge to review is not moved, and neither are the others', async () => {
   const [member, target] = await Promise.all([privateNotes(), privateNotes()]);
-  const [plain, note] = [await writeNote(member, 'Plain', 'Tents'), await writeNote(member, 'Rules', 'It may open.')];
+  const plain = await writeNote(member, 'Plain', 'Tents');
+  const note = await writeNote(member, 'Rules', 'It may open.');
   const { epoch, version } = await member.call('notes.open', { note });
   // A window types on a text that still said “may also”.
   const updates = [{ clientId: 'editor', changes: [7, [4, 'stay shut'], 1] as Change, continues: false }];

@@ -7,7 +7,8 @@ import { asMemberId } from '../../../../src/raft/types.ts';
 it('the live view polls less often while the network is congested, and reports the lag', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  let [tripMs, requests] = [0, 0];
+  let tripMs = 0;
+  let requests = 0;
   const ask: RequestStream['ask'] = async (_request, decode) => {
     requests += 1;
     await new Promise((resolve) => setTimeout(resolve, tripMs));
@@ -15,7 +16,8 @@ it('the live view polls less often while the network is congested, and reports t
   };
   const followed = new FollowedMember(asMemberId('Bo'), { watch: async () => ({ ask, close: () => undefined }) });
   const tenSecondsWith = async (roundTripMs: number): Promise<[number, boolean]> => {
-    [tripMs, requests] = [roundTripMs, 0];
+    tripMs = roundTripMs;
+    requests = 0;
     for (let tick = 0; tick < 100; tick++) {
       followed.ask(20);
       await vi.advanceTimersByTimeAsync(100);

@@ -14,7 +14,8 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 const idOf = (number: number) => asMemberId(`12D3KooW${String(number).replace('0', 'o').padEnd(44, 'x')}`);
-const [self, leader] = [idOf(1), idOf(2)];
+const self = idOf(1);
+const leader = idOf(2);
 const range = (from: number, to: number): number[] => Array.from({ length: to - from + 1 }, (_, n) => from + n);
 
 /** Creates a follower's trace recorder, with helpers that simulate the steps of its Raft core. */

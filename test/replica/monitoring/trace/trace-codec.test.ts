@@ -5,7 +5,9 @@ import type { RecordedEvent } from '../../../../src/replica/monitoring/trace/rec
 import { decodeTraceAnswer, encodeTraceAnswer } from '../../../../src/replica/monitoring/trace/trace-codec.ts';
 import { DecodeError } from '../../../../src/wire/checks.ts';
 
-const [ana, bo, chen] = ['12D3KooWAna', '12D3KooWBo', '12D3KooWChen'] as const;
+const ana = '12D3KooWAna';
+const bo = '12D3KooWBo';
+const chen = '12D3KooWChen';
 const entries = { from: 1, to: 9, term: 4, kind: 'command' } as const;
 const log = { commitIndex: 3, lastIndex: 9, durableIndex: 8, snapshotIndex: 0, log: [entries] };
 const group = { voters: [ana, bo], votersOutgoing: [ana], learners: [chen] };

@@ -19,7 +19,8 @@ const callers: readonly EditCaller[] = ['on-this-laptop', 'on-this-laptop', 'awa
 export function playCrashes(seed: number): CrashOutcome {
   const office = new Office({ laptops: 3, text: 'Stoves\n\nTents', seed });
   const { random } = office;
-  const [author, colleague] = [office.laptop('A'), office.laptop('B')];
+  const author = office.laptop('A');
+  const colleague = office.laptop('B');
   const words: string[] = [];
   const acknowledged = new Set<string>();
   let awaitingCommit: { word: string; command: number }[] = [];
@@ -32,7 +33,9 @@ export function playCrashes(seed: number): CrashOutcome {
 
   function type(): void {
     const session = author.session(note);
-    const [word, caller, end] = [nextWord(), random.pick(callers), session.text.length];
+    const word = nextWord();
+    const caller = random.pick(callers);
+    const end = session.text.length;
     const saved = caller === 'awaits-commit' ? undefined : () => acknowledged.add(word);
     author.edit(note, { from: end, to: end, insert: random.pick([' ', '\n']) + word }, saved, caller);
     if (caller === 'awaits-commit') awaitingCommit.push({ word, command: session.accepted });

@@ -8,7 +8,8 @@ function textAfterCrash(ofAna: Splice, ofBo: Splice): string | null {
   const office = new Office({ laptops: 3, text: 'Bring 10 cups.' });
   office.arrange('ABC');
   office.wait(2_000);
-  const [ana, bo] = [office.laptop('A'), office.laptop('B')];
+  const ana = office.laptop('A');
+  const bo = office.laptop('B');
   ana.edit(note, ofAna);
   bo.edit(note, ofBo);
   for (const laptop of [ana, bo]) while (laptop.stepDisk());

@@ -75,7 +75,8 @@ export class Typists {
   /** @param found the recovered text that the log rejected */
   count(text: string, found: string): { words: number; lost: string[]; repeated: string[]; torn: number } {
     const present: string[] = text.match(keystrokes) ?? [];
-    const [lost, repeated] = [[] as string[], new Set<string>()];
+    const lost = [] as string[];
+    const repeated = new Set<string>();
     let torn = 0;
     for (const [key, { state }] of this.#typed) {
       const times = present.filter((each) => each === key).length;

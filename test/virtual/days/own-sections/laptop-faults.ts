@@ -40,7 +40,8 @@ export class LaptopFaults {
   }
 
   async injectUntil(endMs: number, faults: readonly LaptopFault[]): Promise<void> {
-    const [{ time, laptops, trace }, random] = [this.#scene.office, this.#random];
+    const { time, laptops, trace } = this.#scene.office;
+    const random = this.#random;
     for (;;) {
       await time.delay(random.below(random.chance(0.3) ? 900 : 4_000 * laptops.length));
       if (time.nowMs > endMs) return;
@@ -51,7 +52,9 @@ export class LaptopFaults {
   }
 
   async #inject(fault: LaptopFault): Promise<void> {
-    const [{ time }, laptop, random] = [this.#scene.office, this.#laptop, this.#random];
+    const { time } = this.#scene.office;
+    const laptop = this.#laptop;
+    const random = this.#random;
     switch (fault) {
       case 'kill':
         await this.#untilDiskStep();
@@ -86,7 +89,9 @@ export class LaptopFaults {
   }
 
   async #restart(): Promise<void> {
-    const [{ office, rooms, note }, laptop, random] = [this.#scene, this.#laptop, this.#random];
+    const { office, rooms, note } = this.#scene;
+    const laptop = this.#laptop;
+    const random = this.#random;
     await office.time.delay(random.pick([300, 1_500, 6_000]));
     rooms.isolate(laptop);
     await laptop.start();

@@ -39,7 +39,9 @@ export class SectionTypist {
   }
 
   async typeUntil(endMs: number): Promise<void> {
-    const [{ time }, laptop, random] = [this.#office, this.#laptop, this.#random];
+    const { time } = this.#office;
+    const laptop = this.#laptop;
+    const random = this.#random;
     while (time.nowMs < endMs) {
       await time.delay(random.chance(0.04) ? random.below(4_000) : 60 + random.below(350));
       const window = laptop.windowOf(this.#note);
@@ -65,7 +67,9 @@ export class SectionTypist {
       // The log may still deliver a keystroke that a power cut erased from this disk. Further typing would have no
       // single correct result.
       if (text !== this.#texts.at(-1)) return;
-      [this.#window, this.#keystrokes, this.#cursor] = [window, [], text.length];
+      this.#window = window;
+      this.#keystrokes = [];
+      this.#cursor = text.length;
     }
     if (window.session.isSettled && window.session.unsent === null) this.#texts = [text];
     while (this.#keystrokes.length === 0) this.#keystrokes = this.#plan(text);
@@ -77,7 +81,8 @@ export class SectionTypist {
   }
 
   #plan(text: string): Splice[] {
-    const [random, cursor] = [this.#random, this.#cursor];
+    const random = this.#random;
+    const cursor = this.#cursor;
     const word = random.pick(vocabularies[this.#laptop.name]!.split(' '));
     const placeOf = (pattern: RegExp, within = text): number =>
       random.pick([...Array.from(within.matchAll(pattern), ({ index }) => index), within.length]);

@@ -26,7 +26,8 @@ export const joining = {
   },
   async askToJoin(turn) {
     const newcomer = chooseNewcomer(turn);
-    const [member, clusterId] = [newcomer.member.self, turn.laptop.member.recordedCluster!.id];
+    const member = newcomer.member.self;
+    const clusterId = turn.laptop.member.recordedCluster!.id;
     const answer = turn.random.pick(['approve', 'approve', 'refuse', 'cancel'] as const);
     turn.say(`${newcomer.name}, then ${answer}`);
     turn.ledger.removals.delete(newcomer);

@@ -56,7 +56,8 @@ export const pins = {
   async pin(turn) {
     const { notes } = await turn.call('notes.list', {});
     const line = turn.choose(notes, ({ note }) => note);
-    const [note, pinned] = [line.note, !line.pinned];
+    const note = line.note;
+    const pinned = !line.pinned;
     turn.say(`${shortNoteId(note)} ${pinned}`);
     turn.ledger.assigns(turn.attempt(turn.call('notes.pin', { note, pinned }), note), 'pinned', pinned);
   },

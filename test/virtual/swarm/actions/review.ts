@@ -17,7 +17,8 @@ import type { Actions, Turn } from './turn.ts';
 export const comments = {
   comment: noteAction((seen, turn) => {
     const { from, text } = seen.chooseWords();
-    const [thread, word] = [String(turn.step.id).padStart(6, 't'), turn.newWord()];
+    const thread = String(turn.step.id).padStart(6, 't');
+    const word = turn.newWord();
     seen.edit(...threadSplices(from, text, thread, signed(turn, thread, word)));
     turn.ledger.items.get(`>${word}`)!.passage = text;
   }),

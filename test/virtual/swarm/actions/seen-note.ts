@@ -130,7 +130,8 @@ export class SeenNote {
   }
 
   describe({ from, to, insert }: Splice): string {
-    const [context, removed] = [this.text.slice(Math.max(0, from - 8), from), this.text.slice(from, to)];
+    const context = this.text.slice(Math.max(0, from - 8), from);
+    const removed = this.text.slice(from, to);
     return JSON.stringify(`${context}⟨${removed}→${insert}⟩`);
   }
 

@@ -144,7 +144,8 @@ function differingLines(a: string, b: string): string[] {
   const linesOf = (text: string): string[] => text.split('\n');
   const unshared = [...onlyIn(a, b, linesOf), ...onlyIn(b, a, linesOf)];
   const sharedIn = (text: string): string[] => linesOf(text).filter((line) => line !== '' && !unshared.includes(line));
-  const [ofA, ofB] = [sharedIn(a), sharedIn(b)];
+  const ofA = sharedIn(a);
+  const ofB = sharedIn(b);
   const copies = ofB.filter((line) => countOf(line, ofB) > countOf(line, ofA));
   return [...unshared, ...copies, ...ofA.filter((line, i) => line !== ofB[i])];
 }

@@ -113,7 +113,8 @@ export function compare<Shown extends Record<string, unknown>>(
 ): void {
   const view = Object.keys(expected).find((key) => toJson(expected[key]) !== toJson(found[key]));
   if (view === undefined) return;
-  const [wanted, actual] = [toJson(expected[view]), toJson(found[view])];
+  const wanted = toJson(expected[view]);
+  const actual = toJson(found[view]);
   const at = wanted.split('').findIndex((character, i) => character !== actual[i]);
   const excerpt = (json: string): string => json.slice(Math.max(0, at - 120), at + 120);
   world.fail(`${kind}: ${view}`, `${name}\n  expected ${excerpt(wanted)}\n  found    ${excerpt(actual)}`);

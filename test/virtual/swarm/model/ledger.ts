@@ -252,7 +252,8 @@ export class Ledger {
 
 /** Returns the words that `before` has twice, and `after` once. */
 function lostCopies(before: string, after: string): string[] {
-  const [had, has] = [wordsIn(before), wordsIn(after)];
+  const had = wordsIn(before);
+  const has = wordsIn(after);
   const repeated = new Set(had.filter((word, at) => had.indexOf(word) < at));
   return [...repeated].filter((word) => countOf(word, had) === 2 && countOf(word, has) === 1);
 }
