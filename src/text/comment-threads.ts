@@ -9,6 +9,7 @@ import {
   type NoteComment,
 } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
 
 /** One occurrence of a thread. Its `tail` is a run of adjacent marks: an optional passage end, followed by comments. */
 export interface ThreadOccurrence {
@@ -32,7 +33,7 @@ export interface CommentThread {
 export interface CommentThreads {
   readonly threads: readonly CommentThread[];
   /** Passages without a comment, which other apps use as highlights. */
-  readonly highlights: readonly { readonly from: number; readonly to: number }[];
+  readonly highlights: readonly TextRange[];
 }
 
 /**
@@ -45,7 +46,7 @@ export function threadsOf(marks: readonly CriticMark[], earlier: readonly Commen
     string,
     { comments: Map<string, NoteComment>; places: [ThreadOccurrence, ...ThreadOccurrence[]] }
   >();
-  const highlights: { from: number; to: number }[] = [];
+  const highlights: TextRange[] = [];
   const unlabelled: CriticMark[] = [];
   const labelled = new Map<string, CriticMark>();
   const numbered = createUniqueNamer();
@@ -141,7 +142,8 @@ function tailsOf(marks: readonly CriticMark[], read: ReadonlyMap<string, NoteCom
   for (const mark of marks) {
     const comments = mark.type === 'comment' ? [read.get(mark.source) ?? readComment(mark.source)] : [];
     const last = tails.at(-1);
-    const [before, own] = [last?.comments[0]?.signature?.thread, comments[0]?.signature?.thread];
+    const before = last?.comments[0]?.signature?.thread;
+    const own = comments[0]?.signature?.thread;
     const isAdjacent = mark.type === 'comment' && last?.first.type !== 'start' && last?.tail.at(-1)?.to === mark.from;
     if (isAdjacent && (before ?? own) === (own ?? before)) {
       last.tail.push(mark);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { positionMerger } from '../../src/merge/merge-by-position.ts';
 import { decodeDraft, encodeDraft } from '../../src/notes/stamps/encoding.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
-import { reasonOf } from '../../src/text/warning-reasons.ts';
+import { warningReasonOf } from '../../src/text/warning-reasons.ts';
 import { committed, edited, log, merge, type Change } from './apart.ts';
 
 type Example = [base: string, ana: Change[], bo: Change[]];
@@ -82,12 +82,13 @@ it.each<[string, Example]>([
 
 /** Returns each warning's reason, followed by Ana's and Bo's text. */
 function cardsOf(example: Example): (string | null)[][] {
-  return merged(example).warnings.map(({ id, sides }) => [reasonOf(id), ...sides.map(({ text }) => text)]);
+  return merged(example).warnings.map(({ id, sides }) => [warningReasonOf(id), ...sides.map(({ text }) => text)]);
 }
 
 describe('near-duplicate text', () => {
   const bothAdd = (ana: string, bo: string): Example => ['Plan\n', [`Plan\n{>\n${ana}\n}`], [`Plan\n{>\n${bo}\n}`]];
-  const [bus, sameBus] = ['The bus leaves at nine from the north gate.', 'The bus leaves from the north gate at ten.'];
+  const bus = 'The bus leaves at nine from the north gate.';
+  const sameBus = 'The bus leaves from the north gate at ten.';
 
   // prettier-ignore
   it.each([
@@ -134,7 +135,8 @@ describe('near-duplicate text', () => {
 
   it('within one paragraph is not merged by position, and choosing either copy keeps the words between them', () => {
     const base = 'We go. It is far. Bring tea.';
-    const [ana, bo] = [[`go. {>${bus} }`], [`tea.{> ${sameBus}}`]];
+    const ana = [`go. {>${bus} }`];
+    const bo = [`tea.{> ${sameBus}}`];
     const byPosition = (changes: Change[]): unknown =>
       positionMerger(edited(committed(base), 'Ana', ana, log), edited(committed(base), 'Bo', changes), []);
     expect(byPosition(['tea.{> Ines drives.}'])).not.toBeNull();

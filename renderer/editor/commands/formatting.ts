@@ -1,17 +1,17 @@
 /** Commands that change the block type of lines, or insert a block. */
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import {
   blankLineOf,
   continuationOf,
-  isBlank,
+  isBlankOrEmptyQuote,
   lineMarksAt,
   linesBetween,
   type LineMarks,
 } from '../../../src/markdown/typing/line-marks.ts';
 import { moveOutsidePairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import { bold, inlineCode, italic, strikethrough, underline, type FormatToggle } from './styles.ts';
@@ -37,7 +37,9 @@ export const insertBlock =
     const indented = (lines: string): string => lines.replaceAll('\n', `\n${indentation}`);
     const gap = (sameLine: string, neighbour: number): string => {
       if (sameLine.trim() !== '') return `\n${blankLineOf(marks)}${indented('\n')}`;
-      return neighbour >= 1 && neighbour <= doc.lines && !isBlank(doc.line(neighbour)) ? indented('\n') : '';
+      return neighbour >= 1 && neighbour <= doc.lines && !isBlankOrEmptyQuote(doc.line(neighbour))
+        ? indented('\n')
+        : '';
     };
     const before = gap(marks.marker + marks.heading + doc.sliceString(textFrom, at), line.number - 1);
     view.dispatch({
@@ -52,9 +54,9 @@ export const insertBlock =
 /** Prefixes the selected lines with `mark`, replacing any list or heading marker. Removes it if they all have it. */
 export function toggleBlock(mark: string): FormatToggle {
   const isQuote = mark === '> ';
-  const rangeOf = (state: EditorState, { from }: Line): SourceRange =>
+  const rangeOf = (state: EditorState, { from }: Line): TextRange =>
     (isQuote ? quoteOf : markOf)(lineMarksAt(state, from));
-  const hasMark = (state: EditorState, { from, to }: SourceRange): boolean =>
+  const hasMark = (state: EditorState, { from, to }: TextRange): boolean =>
     normalized(state.sliceDoc(from, to)) === mark;
   const run: Command = (view) => {
     const { state } = view;
@@ -62,7 +64,9 @@ export function toggleBlock(mark: string): FormatToggle {
     const { first, last } = selectedBlockLines(state);
     const takesMark = (line: Line): boolean => {
       const frame = frameAt(state, line.from);
-      return isQuote ? frame?.name !== 'FrontMatter' : frame === null && (first.from === last.from || !isBlank(line));
+      return isQuote
+        ? frame?.name !== 'FrontMatter'
+        : frame === null && (first.from === last.from || !isBlankOrEmptyQuote(line));
     };
     const changed = linesBetween(state, first.from, last.to)
       .filter(takesMark)
@@ -96,12 +100,12 @@ export function selectedBlockLines(state: EditorState): { readonly first: Line; 
   };
 }
 
-const markOf = ({ line, outer, textFrom }: LineMarks): SourceRange => ({
+const markOf = ({ line, outer, textFrom }: LineMarks): TextRange => ({
   from: line.from + outer.length,
   to: textFrom,
 });
 
-const quoteOf = ({ line }: LineMarks): SourceRange => ({
+const quoteOf = ({ line }: LineMarks): TextRange => ({
   from: line.from,
   to: line.from + (/^> ?/.exec(line.text)?.[0].length ?? 0),
 });

@@ -6,7 +6,7 @@ import { inlineTexts, nestedParts, expandToAtomicSpans } from '../../../src/mark
 import { editOf, type KeyEdit } from '../../../src/markdown/typing/key-edit.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { addressOf, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import { addressOf, pairsAt, innerRangeOf } from '../../../src/markdown/typing/pairs.ts';
 import { apart, splitAtMarks, trimRange } from './styles.ts';
 
 /** The typing rules ignore this event, while autocompletion treats it as typing. */
@@ -90,10 +90,12 @@ function wrapping(state: EditorState, edit: KeyEdit): TransactionSpec | null {
     { from: text.from, insert: edit.text },
     { from: text.to, insert: sign.close },
   ]);
-  const [first, last] = [marks[0], marks.at(-1)];
+  const first = marks[0];
+  const last = marks.at(-1);
   if (first === undefined || last === undefined) return null;
   const changes = state.changes(signs === '【【' ? marks.map((mark) => asLinkBrackets(state, mark)) : marks);
-  const [anchor, head] = [changes.mapPos(Math.max(from, first.from), 1), changes.mapPos(Math.min(to, last.from), -1)];
+  const anchor = changes.mapPos(Math.max(from, first.from), 1);
+  const head = changes.mapPos(Math.min(to, last.from), -1);
   return { changes, selection: { anchor, head }, effects: setWrapped.of(signs), userEvent: 'input.format' };
 }
 
@@ -113,7 +115,7 @@ function asLinkBrackets(state: EditorState, mark: { readonly from: number; reado
 /** Whether the range is in code, a formula or a URL, where symbols are literal. */
 function isInSource(state: EditorState, range: KeyEdit): boolean {
   const sources = pairsAt(state, range).flatMap((pair) =>
-    pair.kind === 'code' || pair.kind === 'unit' ? textOf(pair) : (addressOf(pair) ?? []),
+    pair.kind === 'code' || pair.kind === 'unit' ? innerRangeOf(pair) : (addressOf(pair) ?? []),
   );
   const address = nodeAround(state, range.from, 1, ['URL']);
   const isPartOfAddress = address !== null && contains(address, range) && !contains(range, address);
@@ -132,7 +134,7 @@ function textAfterSign(state: EditorState, { from, to, text }: KeyEdit): Transac
   if (sign?.isAlsoText !== true) return null;
   const isOnePlainText =
     !/[\n|]/.test(state.sliceDoc(from, to)) &&
-    pairsAt(state, { from, to }).every((pair) => contains(textOf(pair), { from, to }));
+    pairsAt(state, { from, to }).every((pair) => contains(innerRangeOf(pair), { from, to }));
   if (!isOnePlainText || state.sliceDoc(from - 1, from) !== open || state.sliceDoc(to, to + 1) !== sign.close)
     return null;
   return {

@@ -2,13 +2,12 @@
 import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import { itemsAndQuotes, underlinedHeadings } from '../../../src/markdown/node-kinds.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { contentOf, frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
 import {
   asIndentation,
   blankLineOf,
   continuationOf,
-  isBlank,
+  isBlankOrEmptyQuote,
   itemAround,
   lineMarksAt,
   nextItemOf,
@@ -22,9 +21,10 @@ import {
   moveOutsidePairs,
   pairsAround,
   pairsAt,
-  textOf,
+  innerRangeOf,
 } from '../../../src/markdown/typing/pairs.ts';
 import { isJustTyped } from '../../../src/markdown/typing/typing-state.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 
 /**
  * Continues a list or quote on the next line, or ends it if the item is empty. With `isSoft`, the new line belongs to
@@ -81,7 +81,7 @@ function enterInListOfProperty({ line }: LineMarks, at: number): TransactionSpec
  *
  *     '```⏎  - a‸⏎```' Enter → '```⏎  - a⏎  ‸⏎```'
  */
-function breakLineOfCode(view: EditorView, marks: LineMarks, { from, to }: SourceRange): boolean {
+function breakLineOfCode(view: EditorView, marks: LineMarks, { from, to }: TextRange): boolean {
   return insert(view, from, to, `\n${continuationOf(marks)}${leadingSpaces(view.state, marks, from)}`);
 }
 
@@ -109,7 +109,7 @@ function enterAtMarks(state: EditorState, marks: LineMarks, at: number, isSoft: 
  *     '- a‸' Shift-Enter → '- a⏎  ‸'
  *     'Plan‸⏎===' Enter → 'Plan⏎===⏎‸'
  */
-function breakLineOfText(view: EditorView, marks: LineMarks, { from, to }: SourceRange, isSoft: boolean): boolean {
+function breakLineOfText(view: EditorView, marks: LineMarks, { from, to }: TextRange, isSoft: boolean): boolean {
   const { state } = view;
   const { line, textFrom, marker, heading } = marks;
   const start = isSoft && from > textFrom ? continuationOf(marks) : startOfNextLine(state, marks, to);
@@ -165,7 +165,7 @@ function withoutMark(state: EditorState, marks: LineMarks): TransactionSpec {
 }
 
 function isInItemOrQuote(state: EditorState, end: number): boolean {
-  return !isBlank(state.doc.lineAt(end)) && nodeAround(state, end, -1, itemsAndQuotes) !== null;
+  return !isBlankOrEmptyQuote(state.doc.lineAt(end)) && nodeAround(state, end, -1, itemsAndQuotes) !== null;
 }
 
 /**
@@ -208,11 +208,11 @@ function frameBeside(state: EditorState, direction: 1 | -1): Frame | null {
   const { head } = state.selection.main;
   const { line, textFrom } = lineMarksAt(state, head);
   const [edge, beside] = direction === 1 ? [line.to, line.to + 1] : [textFrom, line.from - 1];
-  if (head !== edge || isBlank(line) || beside < 0 || beside > state.doc.length) return null;
+  if (head !== edge || isBlankOrEmptyQuote(line) || beside < 0 || beside > state.doc.length) return null;
   return frameAt(state, beside);
 }
 
-function isTypingFence(state: EditorState, content: SourceRange | null): boolean {
+function isTypingFence(state: EditorState, content: TextRange | null): boolean {
   const { head } = state.selection.main;
   const isInContent = content !== null && head >= content.from && head <= content.to;
   return !isInContent && isJustTyped(state, head);
@@ -236,7 +236,7 @@ function removeFrame(view: EditorView, frame: Frame): boolean {
 }
 
 /** Returns false if the cursor is in the content already, or the key points away from it. */
-function enterFrame(view: EditorView, content: SourceRange, direction: 1 | -1): boolean {
+function enterFrame(view: EditorView, content: TextRange, direction: 1 | -1): boolean {
   const { head } = view.state.selection.main;
   const isEntering = direction === 1 ? head < content.from : head > content.to;
   if (isEntering) view.dispatch({ selection: { anchor: direction === 1 ? content.from : content.to } });
@@ -258,7 +258,7 @@ export const skipMarksBeforeDelete =
       const at = anchor;
       const pair = pairsAt(state, { from: at, to: at }).find(({ from, to }) => at === (direction === 1 ? from : to));
       if (pair === undefined) break;
-      const text = textOf(pair);
+      const text = innerRangeOf(pair);
       if (text.from === text.to) {
         view.dispatch({ changes: { from: pair.from, to: pair.to }, userEvent: 'delete.selection' });
         return true;
@@ -282,7 +282,9 @@ export const skipRemarkMark =
     const { state } = view;
     const { empty, head } = state.selection.main;
     if (!empty || (direction === -1 && isJustTyped(state, head))) return false;
-    const remarks = pairsAround(state, head).filter((pair) => isRemark(pair) && textOf(pair).from < textOf(pair).to);
+    const remarks = pairsAround(state, head).filter(
+      (pair) => isRemark(pair) && innerRangeOf(pair).from < innerRangeOf(pair).to,
+    );
     const deleted = direction === 1 ? head : head - 1;
     const mark = remarks.flatMap(marksOf).find(({ from, to }) => from <= deleted && deleted < to);
     if (mark !== undefined) view.dispatch({ selection: { anchor: direction === 1 ? mark.to : mark.from } });

@@ -2,8 +2,8 @@
 import type { EditorState, Extension, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { PassageEdge, PassageWords, UnsentComment } from '../../../src/api/notes/unsent.ts';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { criticMarksIn, newThreadId, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { readRewording } from '../../../src/text/suggestions.ts';
 import { findByLines, isSameLine, wordsAround, type DraftPassage } from './moved-passage.ts';
 import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
@@ -115,7 +115,7 @@ export function findAmongMarks(
 }
 
 /** The text around a passage stays behind when its line is moved, so `byEdges` may be whatever has taken its place. */
-function findMoved(doc: Text, byEdges: SourceRange, words: PassageWords): DraftPassage {
+function findMoved(doc: Text, byEdges: TextRange, words: PassageWords): DraftPassage {
   const moved = isSameLine(doc, byEdges, words) ? null : findByLines(doc, words);
   if (moved !== null) return moved;
   const { before, text, after } = wordsAround(doc, byEdges);
@@ -129,8 +129,9 @@ function findMoved(doc: Text, byEdges: SourceRange, words: PassageWords): DraftP
  * Locates each end independently, so `costs [800] a day` becomes `costs [950] a day`. If the ends are inconsistent, the
  * passage is gone, and the result is an empty range at the better-matching end.
  */
-function findPassage(doc: Text, passage: UnsentComment['passage']): SourceRange {
-  const [start, end] = [findEdge(doc, passage.start), findEdge(doc, passage.end)];
+function findPassage(doc: Text, passage: UnsentComment['passage']): TextRange {
+  const start = findEdge(doc, passage.start);
+  const end = findEdge(doc, passage.end);
   const length = end.position - start.position;
   if (length >= 0 && length <= 2 * passage.length + contextLength) return { from: start.position, to: end.position };
   const { position } = start.matching >= end.matching ? start : end;
@@ -144,7 +145,8 @@ function findEdge(doc: Text, { before, after, line, column }: PassageEdge): { po
   const former = Math.min(formerLine.from + column, formerLine.to);
   let best = { position: former, matching: 0 };
   for (let position = 0; position <= text.length; position += 1) {
-    let [left, right] = [0, 0];
+    let left = 0;
+    let right = 0;
     while (left < before.length && text[position - 1 - left] === before[before.length - 1 - left]) left += 1;
     while (right < after.length && text[position + right] === after[right]) right += 1;
     const matching = left + right;

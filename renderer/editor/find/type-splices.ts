@@ -26,7 +26,8 @@ export function typeSplices(note: EditorState, splices: readonly Splice[]): Chan
   );
   const moved = IndexedChanges.of(known);
   for (const { insert, ...range } of typed.toReversed()) {
-    const [from, to] = [moved.mapPos(range.from), moved.mapPos(range.to)];
+    const from = moved.mapPos(range.from);
+    const to = moved.mapPos(range.to);
     editor.edit({ from, to }, (excerpt, original) => {
       const anchor = original.mapPos(from, from < to ? 1 : -1);
       const { state } = excerpt.update({

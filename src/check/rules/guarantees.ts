@@ -7,7 +7,7 @@ import { serverNameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from './cluster-facts.ts';
 import { brokenStateMachine } from './commit-rules.ts';
 import { contradictionOf } from './contradictions.ts';
-import { describeCommand, isSameEntry, termAt } from './logs.ts';
+import { describeCommand, isSameCheckedEntry, termAt } from './logs.ts';
 
 type BrokenGuarantees = Generator<readonly [DamageKind, string]>;
 
@@ -51,8 +51,7 @@ export class Guarantees {
       const index = keptEntries + offset + 1;
       const key = `${index}/${term}`;
       const own = { by: me, command, previousTerm: termAt(log, index - 1) };
-      const first = this.#entries.get(key) ?? own;
-      this.#entries.set(key, first);
+      const first = this.#entries.getOrInsert(key, own);
       if (first.command === command && first.previousTerm === own.previousTerm) continue;
       const other = first.by === me ? 'an earlier log of the same server' : `the log of ${serverNameOf(first.by)}`;
       const difference =
@@ -69,7 +68,7 @@ export class Guarantees {
   *#commits({ me, after }: Transition): BrokenGuarantees {
     for (const [position, entry] of after.log.slice(0, after.commitIndex).entries()) {
       const first = (this.#facts.committed[position] ??= { ...entry, by: me, inTerm: after.currentTerm });
-      if (isSameEntry(first, entry)) continue;
+      if (isSameCheckedEntry(first, entry)) continue;
       const [own, other] = [entry, first].map(({ command, term }) => `${describeCommand(command)} of term ${term}`);
       yield [
         'state-machine-safety',
@@ -84,8 +83,7 @@ export class Guarantees {
     for (const { index, command, isSnapshot } of applied) {
       this.#facts.server(me).lastApplied = index;
       if (isSnapshot) continue;
-      const first = this.#applied.get(index) ?? { by: me, command };
-      this.#applied.set(index, first);
+      const first = this.#applied.getOrInsert(index, { by: me, command });
       if (first.command === command) continue;
       const [own, other] = [command, first.command].map(describeCommand);
       yield [
@@ -107,7 +105,7 @@ export class Guarantees {
       const { role, currentTerm, log } = this.#facts.server(id).state;
       if (role !== 'leader') continue;
       for (const [position, entry] of this.#facts.committed.entries()) {
-        if (entry.inTerm >= currentTerm || isSameEntry(entry, log[position])) continue;
+        if (entry.inTerm >= currentTerm || isSameCheckedEntry(entry, log[position])) continue;
         const lost = `${describeCommand(entry.command)}, which ${serverNameOf(entry.by)} committed at index ${position + 1}`;
         yield ['leader-completeness', `${serverNameOf(id)} leads term ${currentTerm} without ${lost}.`];
       }

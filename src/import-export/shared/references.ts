@@ -5,11 +5,12 @@ import { hasScheme } from '../../markdown/addresses.ts';
 import { frontMatterOf } from '../../markdown/grammar/front-matter.ts';
 import { isInTable } from '../../markdown/hidden-marks.ts';
 import { headingNodes, isOneOf } from '../../markdown/node-kinds.ts';
-import { urlNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
+import { urlNodeOf, linkTextOf, ParsedNote } from '../../markdown/parsed-note.ts';
 import { decodeUrl } from '../../markdown/places.ts';
 import { SelectiveParser } from '../../markdown/selective-parser.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 
-export interface FileReference extends SourceRange {
+export interface FileReference extends TextRange {
   /**
    * - `wiki`: `[[target#heading|label]]`
    * - `inline`: `[label](target#heading)`
@@ -31,21 +32,21 @@ export interface FileReference extends SourceRange {
   /** Includes the size of an image, as in `plan|300`. */
   readonly label: string;
   /** The range of the label, if it contains a picture or another reference: `[![Cover](cover.png)](Offer.pdf)`. */
-  readonly content?: SourceRange;
+  readonly content?: TextRange;
   /** True for a definition that a link uses. */
   readonly isUsed?: boolean;
 }
 
 export const imageExtension = /\.(?:png|jpe?g|gif|webp|svg|bmp|tiff?|heic|avif)$/i;
 
-/** Parses only the blocks that `referencesIn` needs. Full parses took a tenth of an import's CPU time. */
+/** Parses only the blocks that `fileReferencesIn` needs. Full parses took a tenth of an import's CPU time. */
 export const referenceParser = new SelectiveParser((text) => /[[<]|\(\(/.test(text));
 
 /**
  * Returns the references in document order, skipping code, complete URLs and links within the file. They can only nest
  * inside the outer one's `content`.
  */
-export function referencesIn(text: string, note = ParsedNote.of(text)): FileReference[] {
+export function fileReferencesIn(text: string, note = ParsedNote.of(text)): FileReference[] {
   const found = [...propertyReferences(text), ...blockReferences(text, note)];
   const usedDefinitions = new Set<number | undefined>();
   note.tree.iterate({
@@ -83,7 +84,8 @@ function targetOf(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
     case 'LinkReference': {
       const url = urlNodeOf(node);
       if (url === null) return null;
-      const [written, meant] = [note.textOf(url), note.destinationOf(node)?.address];
+      const written = note.textOf(url);
+      const meant = note.destinationOf(node)?.address;
       return node.name === 'LinkReference'
         ? fileAt('definition', written, '', meant)
         : withLabel(fileAt('inline', written, '', meant), node, note);

@@ -104,9 +104,9 @@ export class ArchivedCopies {
    * ApiError.
    */
   delete(copy: string): Promise<string | null> {
-    const deleting = this.#deleting.get(copy) ?? this.#delete(copy).finally(() => this.#deleting.delete(copy));
-    this.#deleting.set(copy, deleting);
-    return deleting;
+    return this.#deleting.getOrInsertComputed(copy, () =>
+      this.#delete(copy).finally(() => this.#deleting.delete(copy)),
+    );
   }
 
   async #delete(copy: string): Promise<string | null> {
@@ -286,7 +286,8 @@ export class ArchivedCopyNotes {
 
   /** Throws ApiError `unknown-note`. */
   read(note: NoteId): { title: string; text: string; pending: readonly (readonly [number, number])[] } {
-    const [found, session] = [this.#readable.notes.note(note), this.#waiting.get(note)];
+    const found = this.#readable.notes.note(note);
+    const session = this.#waiting.get(note);
     if (found === null && session === undefined)
       throw new ApiError('unknown-note', 'This copy does not contain the note.');
     const title = session?.title ?? found?.title ?? '';

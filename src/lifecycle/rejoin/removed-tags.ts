@@ -1,6 +1,6 @@
 import { taggedLines } from '../../markdown/tags/tagged-lines.ts';
 import { walkRevisions } from '../../notes/revisions/versions.ts';
-import { linesOf } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
@@ -32,11 +32,12 @@ function removedTags(note: NoteId, ownText: string, abandoned: AbandonedEpoch, s
 }
 
 function tagsInSeenLines(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): string[] {
-  const [own, theirs] = [loggedVersion(note, abandoned), surviving.find(note)?.stamped() ?? null];
+  const own = loggedVersion(note, abandoned);
+  const theirs = surviving.find(note)?.stamped() ?? null;
   if (own === null || theirs === null) return [];
   const { vector } = translateVersion(note, own, abandoned, surviving);
   const tagged = taggedLines(theirs.text.toJSON());
-  return linesOf(theirs).flatMap(({ stamp }, i) => (hasSeen(vector, stamp) ? (tagged[i]?.tags ?? []) : []));
+  return stampedLinesOf(theirs).flatMap(({ stamp }, i) => (hasSeen(vector, stamp) ? (tagged[i]?.tags ?? []) : []));
 }
 
 function tagsInHistory(note: NoteId, notes: NotesState): string[] {

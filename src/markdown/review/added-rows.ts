@@ -4,15 +4,15 @@
  * line becomes a complete row.
  */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
 import { commonTokenEnds } from '../../notes/text/common-ends.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { lineMarksAt } from '../typing/line-marks.ts';
 import { tableOf } from '../typing/table-cells.ts';
 
 /** `above + rows + below` replaces the range, which covers the rows of the passage. */
-export interface AddedRows extends SourceRange {
+export interface AddedRows extends TextRange {
   readonly above: string;
   readonly rows: string;
   readonly below: string;
@@ -36,7 +36,8 @@ export function addedRows(state: EditorState, { from, to, insert }: Splice): Add
   if (linesOf(insert).length <= old.length) return null;
 
   const range = { from: lineMarksAt(state, from).textFrom, to: doc.lineAt(to).to };
-  const [left, right] = [textOf(range.from, from), textOf(to, range.to)];
+  const left = textOf(range.from, from);
+  const right = textOf(to, range.to);
   const typed = linesOf(insert).filter((line) => line.trim() !== '');
   const isInHead = to < dashes.from;
   // A passage that includes the delimiter row may also change the columns.
@@ -47,7 +48,8 @@ export function addedRows(state: EditorState, { from, to, insert }: Splice): Add
   const [asWritten = ''] = (left + insert + right).split('\n\n');
   if (!isInHead && linesOf(asWritten).every(isWhole)) return null;
 
-  const [oldFirst = '', oldLast = ''] = [old[0], old.at(-1)];
+  const oldFirst = old[0] ?? '';
+  const oldLast = old.at(-1) ?? '';
   const first = mostSimilar(old.length === 1 ? typed : typed.slice(0, -1), oldFirst);
   const last = old.length === 1 ? first : typed.length - 1 - mostSimilar(typed.slice(first + 1).reverse(), oldLast);
   const staysInCell = !bar.test(old.join('')) && !bar.test(typed.toSpliced(first, 1).join(''));
@@ -60,7 +62,9 @@ export function addedRows(state: EditorState, { from, to, insert }: Splice): Add
     return isWhole(row) ? row : completed(row, columns);
   });
   const lineBreak = `\n${outer}`;
-  const [above, own, below] = [rows.slice(0, first), rows.slice(first, last + 1), rows.slice(last + 1)];
+  const above = rows.slice(0, first);
+  const own = rows.slice(first, last + 1);
+  const below = rows.slice(last + 1);
   // Only the header can be above the delimiter row.
   if (from < dashes.from) below.unshift(...above.splice(0));
   return {
@@ -87,7 +91,8 @@ const contentOf = (text: string): string =>
  */
 function mostSimilar(lines: readonly string[], old: string): number {
   const wanted = contentOf(old);
-  const [characters, cells] = [wanted.split(''), old.split(bar).length];
+  const characters = wanted.split('');
+  const cells = old.split(bar).length;
   const scores = lines.map((line) => {
     if (contentOf(line) === wanted) return Infinity;
     const { start, end } = commonTokenEnds(contentOf(line).split(''), characters);

@@ -1,7 +1,7 @@
 /** Restores an earlier version's text while keeping the current state of its comments and suggestions. */
 import { ChangeSet, Text } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { commentedNote } from '../only-comments.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { marksOfPlace, threadSplices, type CommentThread } from '../../text/comment-threads.ts';
 import {
@@ -28,7 +28,7 @@ export interface KnownClosings {
 type DetachedThread = Pick<ClosedThread, 'comments' | 'passage' | 'prefix' | 'suffix'>;
 
 /** The range refers to the restored text without marks. */
-type AttachedThread = SourceRange & Pick<ClosedThread, 'comments'>;
+type AttachedThread = TextRange & Pick<ClosedThread, 'comments'>;
 
 interface ThreadedText {
   readonly bare: CommentFreeText;
@@ -46,7 +46,8 @@ const minMatchLength = 24;
  */
 export function* restoredVersion(current: string, version: string, closings: KnownClosings): Generator<void, string> {
   if (!mayHaveCriticMarks(current) && !mayHaveCriticMarks(version) && closings.closed.length === 0) return version;
-  const [now, then] = [yield* threadedText(current), yield* threadedText(version)];
+  const now = yield* threadedText(current);
+  const then = yield* threadedText(version);
   const edit = headlessEditor(now.bare.text).update({
     changes: wordSplices(now.bare.text, then.bare.text),
     filter: false,
@@ -82,7 +83,8 @@ export function* restoredVersion(current: string, version: string, closings: Kno
 function* withThreads(text: Text, attached: readonly AttachedThread[]): Generator<void, string> {
   const { bare } = yield* threadedText(text.toString());
   const marks = attached.flatMap((thread) => {
-    const [from, to] = [bare.sourceOf(thread.from), bare.sourceOf(thread.to - 1) + 1];
+    const from = bare.sourceOf(thread.from);
+    const to = bare.sourceOf(thread.to - 1) + 1;
     const id = readComment(thread.comments[0] ?? '').signature?.thread ?? null;
     const overlaps = attached.some((other) => other !== thread && other.from < thread.to && thread.from < other.to);
     return overlaps
@@ -109,11 +111,11 @@ function* threadedText(source: string): Generator<void, ThreadedText> {
 const marksOf = (threads: readonly CommentThread[]): CriticMark[] =>
   threads.flatMap(({ places }) => places.flatMap(marksOfPlace));
 
-const passagesOf = ({ places }: CommentThread, { bare }: ThreadedText): SourceRange[] =>
+const passagesOf = ({ places }: CommentThread, { bare }: ThreadedText): TextRange[] =>
   places.map(({ from, to }) => ({ from: bare.positionOf(from), to: bare.positionOf(to) }));
 
 /** Whether the restore removes a passage entirely. One that merely reverts to its earlier wording keeps its thread. */
-function disappears({ from, to }: SourceRange, changes: ChangeSet, splices: readonly Splice[]): boolean {
+function disappears({ from, to }: TextRange, changes: ChangeSet, splices: readonly Splice[]): boolean {
   if (from === to) return changes.touchesRange(from) === 'cover';
   const covering = splices.find((splice) => splice.from <= from && to <= splice.to);
   if (covering === undefined) return false;
@@ -122,7 +124,8 @@ function disappears({ from, to }: SourceRange, changes: ChangeSet, splices: read
 }
 
 function detached({ comments, places: [place] }: CommentThread, { bare }: ThreadedText): DetachedThread {
-  const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
+  const from = bare.positionOf(place.from);
+  const to = bare.positionOf(place.to);
   return {
     comments: comments.map(({ source }) => source),
     passage: bare.text.slice(from, to),
@@ -157,10 +160,10 @@ function restoredPassage(
   thread: DetachedThread,
   then: ThreadedText,
   { changes, state }: CommentFreeEdit,
-): SourceRange | null {
-  const inserted: SourceRange[] = [];
+): TextRange | null {
+  const inserted: TextRange[] = [];
   changes.iterChangedRanges((_from, _to, from, to) => void (from < to && inserted.push({ from, to })));
-  const isRestored = ({ from, to }: SourceRange): boolean =>
+  const isRestored = ({ from, to }: TextRange): boolean =>
     from < to && inserted.some((range) => range.from < to && from < range.to);
   const earlier = then.byIdentity.get(identityOf(thread.comments[0]));
   if (earlier !== undefined) return passagesOf(earlier, then).find(isRestored) ?? null;
@@ -172,8 +175,8 @@ function restoredPassage(
  * Searches for a passage in the text that replaced `position`. A rewritten sentence is replaced as a whole, but may
  * still contain it.
  */
-function withinReplacement(passage: string, position: number, { changes, state }: CommentFreeEdit): SourceRange | null {
-  let found: SourceRange | null = null;
+function withinReplacement(passage: string, position: number, { changes, state }: CommentFreeEdit): TextRange | null {
+  let found: TextRange | null = null;
   changes.iterChanges((start, end, newStart, _newEnd, inserted) => {
     if (passage === '' || position < start || end <= position) return;
     const [before = '', ...rest] = inserted.toString().split(passage);
@@ -184,16 +187,20 @@ function withinReplacement(passage: string, position: number, { changes, state }
 }
 
 /** Finds the occurrence of a passage that shares the most context with the original. */
-function bestMatch({ passage, prefix, suffix }: DetachedThread, text: string): SourceRange | null {
+function bestMatch({ passage, prefix, suffix }: DetachedThread, text: string): TextRange | null {
   if (passage === '') return null;
-  let best: SourceRange | null = null;
+  let best: TextRange | null = null;
   let needed = Math.min(minMatchLength - passage.length, prefix.length + suffix.length);
   for (let from = text.indexOf(passage); from !== -1; from = text.indexOf(passage, from + 1)) {
     const to = from + passage.length;
-    let [left, right] = [0, 0];
+    let left = 0;
+    let right = 0;
     while (left < prefix.length && text[from - left - 1] === prefix.at(-left - 1)) left += 1;
     while (right < suffix.length && text[to + right] === suffix[right]) right += 1;
-    if (left + right >= needed) [best, needed] = [{ from, to }, left + right + 1];
+    if (left + right >= needed) {
+      best = { from, to };
+      needed = left + right + 1;
+    }
   }
   return best;
 }

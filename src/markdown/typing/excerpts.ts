@@ -4,19 +4,19 @@
  */
 import type { EditorState, Line, Text, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { headingNodes, isOneOf, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
-import { asIndentation, isBlank, lineMarksAt, linesBetween } from './line-marks.ts';
+import { asIndentation, isBlankOrEmptyQuote, lineMarksAt, linesBetween } from './line-marks.ts';
 import { closest, contains } from './nodes.ts';
-import { isRemark, pairsAround, textOf, type Pair } from './pairs.ts';
+import { isRemark, pairsAround, innerRangeOf, type Pair } from './pairs.ts';
 import { parsedNoteOf, syntaxTree } from './syntax.ts';
 
 /** A range of a note. `head` opens the blocks and pairs that are cut at its start, and `tail` closes those at its end. */
-export interface Excerpt extends SourceRange {
+export interface Excerpt extends TextRange {
   readonly head: string;
   readonly tail: string;
   /** The marks that `head` assumes to be unchanged. */
-  readonly openings: readonly SourceRange[];
+  readonly openings: readonly TextRange[];
 }
 
 /** Stands for any text that is left out. */
@@ -27,10 +27,10 @@ const containers: NodeNames = ['ListItem', 'FootnoteDefinition'];
 const fencedBlocks: NodeNames = ['FencedCode', 'BlockFormula', 'FrontMatter'];
 
 /** Returns the present text of a range, which edits may have changed since the note was parsed. */
-type Read = (range: SourceRange) => string;
+type Read = (range: TextRange) => string;
 
 /** Widens a range until it can be cut out. */
-export function excerptOf(state: EditorState, limits: SourceRange, read: Read): Excerpt {
+export function excerptOf(state: EditorState, limits: TextRange, read: Read): Excerpt {
   const range = { from: cutNear(state, limits.from, 'from'), to: cutNear(state, limits.to, 'to') };
   const around = nodesAround(state, range.from);
   const { above, below } = missingDetailsTags(state, range);
@@ -71,12 +71,12 @@ export function keepsLaterLines(step: ExcerptStep): boolean {
   let end = changes.length;
   changes.iterChangedRanges((_from, to) => (end = to));
   return linesBetween(startState, end, changes.length).every(
-    (line) => isBlank(line) || line.to - 1 <= end || keepsContextAt(step, line.to - 1),
+    (line) => isBlankOrEmptyQuote(line) || line.to - 1 <= end || keepsContextAt(step, line.to - 1),
   );
 }
 
 /** Moves a position outwards until it is between lines, or in text that only styles and remarks enclose. */
-function cutNear(state: EditorState, position: number, side: keyof SourceRange): number {
+function cutNear(state: EditorState, position: number, side: keyof TextRange): number {
   const { doc } = state;
   const nodes = nodesAround(state, position);
   const table = nodes.find(({ name }) => name === 'Table');
@@ -93,7 +93,7 @@ function cutNear(state: EditorState, position: number, side: keyof SourceRange):
 }
 
 function canReopen(pair: Pair, position: number): boolean {
-  const { from, to } = textOf(pair);
+  const { from, to } = innerRangeOf(pair);
   return (pair.kind === 'style' || pair.kind === 'wrapper' || isRemark(pair)) && from < position && position < to;
 }
 
@@ -110,7 +110,7 @@ function nodesAround(state: EditorState, position: number, side: 0 | 1 = 0): Syn
 
 const delimiterRowOf = (doc: Text, table: SyntaxNode): Line => doc.line(doc.lineAt(table.from).number + 1);
 
-function openingMarksOf(doc: Text, { name, from, firstChild }: SyntaxNode): SourceRange | null {
+function openingMarksOf(doc: Text, { name, from, firstChild }: SyntaxNode): TextRange | null {
   if (firstChild === null || !isOneOf(name, [...containers, ...fencedBlocks])) return null;
   return { from: doc.lineAt(from).from, to: firstChild.to };
 }
@@ -136,7 +136,8 @@ function marksOf(doc: Text, container: SyntaxNode): string {
 }
 
 function openingOfText(state: EditorState, block: SyntaxNode, position: number): string {
-  const [first, own] = [lineMarksAt(state, block.from), lineMarksAt(state, position)];
+  const first = lineMarksAt(state, block.from);
+  const own = lineMarksAt(state, position);
   const pairs = pairsAround(state, position);
   // A remark may only contain blank lines if it starts its paragraph.
   const before = pairs[0]?.from === block.from ? '' : `${filler} `;
@@ -156,9 +157,9 @@ function closingAt(state: EditorState, position: number): string {
   return closings.join('') + (last === null || last.from <= position ? '' : `\n${last.text}`);
 }
 
-function definitionsFor(state: EditorState, range: SourceRange): SourceRange[] {
+function definitionsFor(state: EditorState, range: TextRange): TextRange[] {
   const note = parsedNoteOf(state);
-  const found = new Map<number, SourceRange>();
+  const found = new Map<number, TextRange>();
   note.visitTouching(range, ({ name, node }) => {
     const isReference = isOneOf(name, ['Reference', 'ImageReference', 'FootnoteReference']);
     const definition = isReference ? note.definitionOf(node) : null;
@@ -170,12 +171,16 @@ function definitionsFor(state: EditorState, range: SourceRange): SourceRange[] {
 }
 
 /** The rules for collapsible sections only apply while all tags have a partner. */
-function missingDetailsTags(state: EditorState, range: SourceRange): Record<'above' | 'below', string> {
-  let [opened, open] = [0, 0];
+function missingDetailsTags(state: EditorState, range: TextRange): Record<'above' | 'below', string> {
+  let opened = 0;
+  let open = 0;
   parsedNoteOf(state).visitTouching(range, (node) => {
     if (!isOneOf(node.name, ['DetailsStart', 'Summary', 'DetailsEnd']) || !contains(range, node)) return;
     if (node.name === 'DetailsStart') open += 1;
-    else if (open === 0) [opened, open] = [opened + 1, 1];
+    else if (open === 0) {
+      opened = opened + 1;
+      open = 1;
+    }
     if (node.name === 'DetailsEnd') open -= 1;
   });
   return { above: '<details>\n\n'.repeat(opened), below: '\n\n</details>'.repeat(open) };

@@ -5,7 +5,7 @@ import { frameAt } from './frames.ts';
 import { neighbourReach } from './keep-marks.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
-import { pairsAt, textOf } from './pairs.ts';
+import { pairsAt, innerRangeOf } from './pairs.ts';
 
 /** Text that can have an effect on other lines, or on the character after it. */
 const farReaching = /[\n\\<]|%%|\$\$|```|~~~|-->/;
@@ -64,7 +64,8 @@ function completesRemarkMark({ before, insert, after }: LineEdit): boolean {
 
 /** What a mark means depends on the kind of character next to it. */
 function keepsNeighbours({ before, removed, insert, after }: LineEdit): boolean {
-  const [left, right] = [before.slice(-1), after.slice(0, 1)];
+  const left = before.slice(-1);
+  const right = after.slice(0, 1);
   return (
     left !== '\\' &&
     (!markup.test(left) || areAlike((removed + right).slice(0, 1), (insert + right).slice(0, 1))) &&
@@ -81,7 +82,7 @@ function keepsPairs(state: EditorState, splice: Splice, { removed, insert }: Lin
   if (markup.test(removed) || markup.test(insert))
     return pairsAt(state, { from: from - neighbourReach, to: to + neighbourReach }).length === 0;
   return pairsAt(state, splice).every((pair) => {
-    const text = textOf(pair);
+    const text = innerRangeOf(pair);
     if (pair.kind === 'symbol' || pair.label !== undefined || pair.open === '<') return false;
     if (!contains(text, splice)) return from >= pair.to || to <= pair.from;
     return /\S/.test(insert) || /\S/.test(state.sliceDoc(text.from, from)) || /\S/.test(state.sliceDoc(to, text.to));

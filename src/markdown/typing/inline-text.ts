@@ -1,9 +1,9 @@
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { frameAt, editableRangesOf } from './frames.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { contains, isInCode, intersectRanges, subtractRanges } from './nodes.ts';
-import { marksOf, textOf, type Pair } from './pairs.ts';
+import { marksOf, innerRangeOf, type Pair } from './pairs.ts';
 
 /**
  * Splits a selection into the text of each line and cell. A selection can easily include a hidden bullet, checkbox or
@@ -11,7 +11,7 @@ import { marksOf, textOf, type Pair } from './pairs.ts';
  *
  *     '‸- a⏎- b‸' Mod-b → '- **‸a**⏎- **b‸**'
  */
-export function inlineTexts(state: EditorState, range: SourceRange): SourceRange[] {
+export function inlineTexts(state: EditorState, range: TextRange): TextRange[] {
   const texts = linesBetween(state, range.from, range.to).flatMap((line) => {
     const frame = frameAt(state, line.from);
     if (frame?.name === 'Table' || frame?.name === 'Comment') return editableRangesOf(state, frame, line);
@@ -26,11 +26,12 @@ export function inlineTexts(state: EditorState, range: SourceRange): SourceRange
  *
  *     '‸a [b‸c](x.org)' Mod-b → '**‸a** [**b‸**c](x.org)'
  */
-export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+export function nestedParts(range: TextRange, pairs: readonly Pair[]): TextRange[] {
   const { from, to } = range;
   for (const pair of pairs) {
-    const text = textOf(pair);
-    const [hasStart, hasEnd] = [pair.from < from && from < pair.to, pair.from < to && to < pair.to];
+    const text = innerRangeOf(pair);
+    const hasStart = pair.from < from && from < pair.to;
+    const hasEnd = pair.from < to && to < pair.to;
     if (hasStart && hasEnd) {
       if (!contains(text, range)) return intersectRanges(range, [text]).flatMap((part) => nestedParts(part, pairs));
     } else if (hasStart || hasEnd) {
@@ -48,7 +49,7 @@ export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceR
  *
  *     '`a‸b‸c`' Mod-b → '**‸`abc`‸**'
  */
-export function expandToAtomicSpans(range: SourceRange, pairs: readonly Pair[]): SourceRange {
+export function expandToAtomicSpans(range: TextRange, pairs: readonly Pair[]): TextRange {
   const cutAt = (at: number): Pair | undefined =>
     pairs.find(({ kind, from, to }) => kind !== 'style' && kind !== 'wrapper' && from < at && at < to);
   return { from: cutAt(range.from)?.from ?? range.from, to: cutAt(range.to)?.to ?? range.to };

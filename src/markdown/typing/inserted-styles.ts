@@ -1,9 +1,10 @@
 /** The styles of typed and pasted text. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
-import { ParsedNote, type SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
+import { ParsedNote } from '../parsed-note.ts';
 import { hasLineBreak, type KeyEdit } from './key-edit.ts';
 import { contains } from './nodes.ts';
-import { pairsIn, styleOf, textOf, type Pair } from './pairs.ts';
+import { pairsIn, styleOf, innerRangeOf, type Pair } from './pairs.ts';
 import type { Rewrite } from './rewrite.ts';
 import { typingState } from './typing-state.ts';
 
@@ -12,7 +13,7 @@ import { typingState } from './typing-state.ts';
  *
  *     '**a‸c**' Paste:"**b**" → '**ab‸c**'
  */
-export function adoptPastedPairs(rewrite: Rewrite, inserted: SourceRange): void {
+export function adoptPastedPairs(rewrite: Rewrite, inserted: TextRange): void {
   const text = rewrite.doc.sliceString(inserted.from, inserted.to);
   const isInText = rewrite.pairs.every((pair) => ['style', 'wrapper'].includes(pair.kind) || !contains(pair, inserted));
   if (rewrite.pairs.length === 0 || !isInText) return;
@@ -36,7 +37,7 @@ export function adoptPastedPairs(rewrite: Rewrite, inserted: SourceRange): void 
 export function applyStyles(
   state: EditorState,
   rewrite: Rewrite,
-  inserted: SourceRange,
+  inserted: TextRange,
   edit: KeyEdit,
 ): readonly string[] {
   const { styles } = state.field(typingState);
@@ -58,15 +59,15 @@ export function applyStyles(
  *
  *     '**a‸**' " b" → '**a b‸**'
  */
-function continuePairs(rewrite: Rewrite, inserted: SourceRange, styles: readonly string[]): readonly string[] {
+function continuePairs(rewrite: Rewrite, inserted: TextRange, styles: readonly string[]): readonly string[] {
   const line = rewrite.doc.lineAt(inserted.from);
   let from = line.from + line.text.slice(0, inserted.from - line.from).trimEnd().length;
   let missing = styles;
   for (;;) {
     const pair = rewrite.pairs.find((each) => each.to === from && missing.includes(styleOf(each) ?? ''));
     if (pair === undefined) return missing;
-    rewrite.move({ from, to: rewrite.cursor }, textOf(pair).to);
-    from = textOf(pair).to;
+    rewrite.move({ from, to: rewrite.cursor }, innerRangeOf(pair).to);
+    from = innerRangeOf(pair).to;
     missing = missing.filter((style) => style !== styleOf(pair));
   }
 }

@@ -1,12 +1,12 @@
 /** Adapts typed or pasted text to the line where it is inserted. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { contentOf, frameAt, editableRangesOf, type Frame } from './frames.ts';
 import { endsWithHardBreak } from './hard-breaks.ts';
 import {
   asIndentation,
   continuationOf,
-  isBlank,
+  isBlankOrEmptyQuote,
   itemStart,
   lineMarksAt,
   nextMarker,
@@ -23,7 +23,7 @@ export interface Insertion {
   /** Text to insert after the cursor. */
   readonly after?: string;
   /** Existing line markers that the text replaces with its own. */
-  readonly replaces?: SourceRange;
+  readonly replaces?: TextRange;
 }
 
 /** `isPasted` means that the text's lines still need the markers of the enclosing quote or list. */
@@ -99,7 +99,7 @@ function intoFrame(state: EditorState, frame: Frame, at: number, text: string): 
   }
   const line = state.doc.lineAt(at);
   // An empty line needs no indentation to stay in its item, but a line with text does.
-  if (isBlank(line) && indentation.startsWith(line.text))
+  if (isBlankOrEmptyQuote(line) && indentation.startsWith(line.text))
     return { at: line.to, text: indentation.slice(line.length) + text };
   const [own] = editableRangesOf(state, frame, line);
   // A line break here would push the language name into the code.

@@ -4,12 +4,12 @@
  */
 import type { EditorState } from '@codemirror/state';
 import type { Splice } from '../../notes/text/splices.ts';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { frameAt } from './frames.ts';
 import { isHarmless, plainStart } from './harmless-splices.ts';
 import { itemAround, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
-import { pairsAt, textOf } from './pairs.ts';
+import { pairsAt, innerRangeOf } from './pairs.ts';
 
 /**
  * Returns null unless the splice puts a pipe in a cell's plain text.
@@ -46,10 +46,10 @@ export function asDeletedWord(state: EditorState, splice: Splice): Splice | null
 }
 
 /** Extends a word to the marks of its own style. Returns null for other text, and if any other pair touches it. */
-function wordWithStyle(state: EditorState, { from, to }: SourceRange): SourceRange | null {
+function wordWithStyle(state: EditorState, { from, to }: TextRange): TextRange | null {
   if (!/^[\p{L}\p{N}]+$/u.test(state.sliceDoc(from, to))) return null;
   const [pair, other] = pairsAt(state, { from, to });
   if (pair === undefined) return { from, to };
-  const isOwn = other === undefined && pair.kind === 'style' && contains({ from, to }, textOf(pair));
+  const isOwn = other === undefined && pair.kind === 'style' && contains({ from, to }, innerRangeOf(pair));
   return isOwn ? { from: pair.from, to: pair.to } : null;
 }

@@ -10,10 +10,10 @@
  */
 import { EditorState, Transaction } from '@codemirror/state';
 import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { headingNodes, isOneOf, itemsAndQuotes, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { frameAt, underlineOf } from './frames.ts';
-import { blankLineOf, isBlank, lineMarksAt } from './line-marks.ts';
+import { blankLineOf, isBlankOrEmptyQuote, lineMarksAt } from './line-marks.ts';
 import { continuesWord, isParsed, isTextKey, nodeAround } from './nodes.ts';
 
 const blocks: NodeNames = [
@@ -76,7 +76,7 @@ function repairOf(
 }
 
 /** A replaced range, and the number of lines of the new text. */
-type ChangedRange = SourceRange & { readonly lines: number };
+type ChangedRange = TextRange & { readonly lines: number };
 
 /**
  * A command with more changes than this is trusted to get its own lines right, so only the lines after them all are
@@ -109,7 +109,7 @@ function linesAfter(transaction: Transaction, { from, to, lines }: ChangedRange)
   const last = Math.min(doc.lines, first.number + checkedLines);
   for (let { number } = first; number <= last && (needsFirstLine || mayChangeParents); number += 1) {
     const line = doc.line(number);
-    if (line.to <= to || isBlank(line)) continue;
+    if (line.to <= to || isBlankOrEmptyQuote(line)) continue;
     if (hasItsMarks(transaction, line, to)) found.push(line);
     else if (line.from <= to) continue;
     // Below a blank line, a line without indentation ends all items and quotes.
@@ -159,7 +159,8 @@ function repairsOf(before: EditorState, line: Line, state: EditorState, mapping:
   const start = mapping.mapPos(first.from, 1);
   if (state.doc.lineAt(start).from !== start) return [];
   const blankLine = { from: start, insert: `${blankLineOf(lineMarksAt(before, first.from))}\n` };
-  const [belowText, atMargin] = [outdent(state, start, depthAbove(state, start)), outdent(state, start, 0)];
+  const belowText = outdent(state, start, depthAbove(state, start));
+  const atMargin = outdent(state, start, 0);
   return [belowText, blankLine, [blankLine, belowText], atMargin, [blankLine, atMargin]]
     .map((changes) => state.update({ changes, filter: false }))
     .filter(({ docChanged }) => docChanged);
@@ -197,7 +198,7 @@ const depthOf = ({ text }: Line): number => text.search(/[^\s>]|$/);
 /** The indentation of the text above the line at `start`. */
 function depthAbove({ doc }: EditorState, start: number): number {
   let above = doc.lineAt(start).number - 1;
-  while (above > 0 && isBlank(doc.line(above))) above -= 1;
+  while (above > 0 && isBlankOrEmptyQuote(doc.line(above))) above -= 1;
   return above > 0 ? depthOf(doc.line(above)) : 0;
 }
 
@@ -209,7 +210,7 @@ function outdent({ doc }: EditorState, start: number, depth: number): ChangeSpec
   const changes: ChangeSpec[] = [];
   for (let { number } = first; number <= doc.lines && from < to; number += 1) {
     const line = doc.line(number);
-    if (isBlank(line)) continue;
+    if (isBlankOrEmptyQuote(line)) continue;
     if (depthOf(line) < to || line.text.slice(from, to).trim() !== '') break;
     changes.push({ from: line.from + from, to: line.from + to });
   }

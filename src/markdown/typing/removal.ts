@@ -3,22 +3,23 @@
  * explains the examples.
  */
 import type { EditorState } from '@codemirror/state';
-import type { SourceRange } from '../parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { contentOf, coversFrame, frameAt, deletableRangesOf, type Frame } from './frames.ts';
-import { isBlank, lineMarksAt } from './line-marks.ts';
+import { isBlankOrEmptyQuote, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
 
 /** Returns the parts of `range` to remove, in order. With `isReplaced`, new text will replace the first part. */
-export function removalOf(state: EditorState, range: SourceRange, isReplaced: boolean): SourceRange[] {
+export function removalOf(state: EditorState, range: TextRange, isReplaced: boolean): TextRange[] {
   let { from, to } = range;
   for (const frame of [frameAt(state, from), frameAt(state, to)]) {
     if (frame === null) continue;
     if (!coversFrame(state, frame, range)) return removalAround(state, frame, { from, to }, isReplaced);
-    [from, to] = [Math.min(from, frame.from), Math.max(to, frame.last.to)];
+    from = Math.min(from, frame.from);
+    to = Math.max(to, frame.last.to);
   }
   // Without its blank line, the table would absorb the rest of the last line.
   const line = state.doc.lineAt(from);
-  const isBelowTable = isBlank(line) && line.from > 0 && frameAt(state, line.from - 1)?.name === 'Table';
+  const isBelowTable = isBlankOrEmptyQuote(line) && line.from > 0 && frameAt(state, line.from - 1)?.name === 'Table';
   if (isBelowTable && !isReplaced && to > line.to + 1) return removalOf(state, { from: line.to + 1, to }, false);
   return removalOfLines(state, { from, to }, isReplaced);
 }
@@ -28,7 +29,7 @@ export function removalOf(state: EditorState, range: SourceRange, isReplaced: bo
  *
  *     'a‸b⏎```⏎c‸d⏎```' Backspace → 'a‸⏎```⏎d⏎```'
  */
-function removalAround(state: EditorState, frame: Frame, range: SourceRange, isReplaced: boolean): SourceRange[] {
+function removalAround(state: EditorState, frame: Frame, range: TextRange, isReplaced: boolean): TextRange[] {
   const { from, to } = range;
   const { first, last } = frame;
   const content = contentOf(state, frame);
@@ -45,17 +46,17 @@ function removalAround(state: EditorState, frame: Frame, range: SourceRange, isR
 }
 
 /** The line break before a frame is only deleted along with a whole line. */
-function removalAbove(state: EditorState, { first }: Frame, from: number, isReplaced: boolean): SourceRange[] {
+function removalAbove(state: EditorState, { first }: Frame, from: number, isReplaced: boolean): TextRange[] {
   const { line, textFrom } = lineMarksAt(state, from);
   if (from <= textFrom && !isReplaced) return [{ from: line.from, to: first.from }];
   return removalOf(state, { from, to: first.from - 1 }, isReplaced);
 }
 
 /** The line break after a frame is only deleted along with whole lines. */
-function removalBelow(state: EditorState, { name, last }: Frame, to: number): SourceRange[] {
+function removalBelow(state: EditorState, { name, last }: Frame, to: number): TextRange[] {
   // Without its blank line, the table would absorb the text below.
   const next = state.doc.lineAt(last.to + 1);
-  const from = name === 'Table' && isBlank(next) && to > next.to ? next.to + 1 : next.from;
+  const from = name === 'Table' && isBlankOrEmptyQuote(next) && to > next.to ? next.to + 1 : next.from;
   const parts = removalOf(state, { from, to }, false);
   const [first] = parts;
   const isWholeLines = first?.from === from && first.to === state.doc.lineAt(to).to;
@@ -71,8 +72,9 @@ function removalBelow(state: EditorState, { name, last }: Frame, to: number): So
  *     '# ‸ab⏎- c‸d' "e" → '# e‸d'
  *     '## ‸ab⏎> c‸d' Backspace → '## ‸d'
  */
-function removalOfLines(state: EditorState, { from, to }: SourceRange, isReplaced: boolean): SourceRange[] {
-  const [first, last] = [lineMarksAt(state, from), lineMarksAt(state, to)];
+function removalOfLines(state: EditorState, { from, to }: TextRange, isReplaced: boolean): TextRange[] {
+  const first = lineMarksAt(state, from);
+  const last = lineMarksAt(state, to);
   const start = Math.max(from, first.textFrom);
   const end = Math.max(to, last.textFrom);
   const includesFirstMarks = from === first.line.from && from < to;

@@ -1,10 +1,10 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec, EditorState, Text, Transaction } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { IndexedChanges } from '../../text/indexed-changes.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import { addedEscapes, mapEscapes } from './added-escapes.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
-import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
+import { marksOf, pairsAt, styleOf, innerRangeOf, type Pair } from './pairs.ts';
 
 /** Limits repair attempts, because each one reparses the text. An attempt repairs any number of separate styles. */
 const repairAttempts = 6;
@@ -88,7 +88,7 @@ export class Rewrite {
   }
 
   /** Puts marks around texts, which are in order and do not overlap. A cursor at the edge of a text stays inside. */
-  wrap(texts: readonly SourceRange[], { kind, open, close }: Omit<Pair, 'from' | 'to'>): void {
+  wrap(texts: readonly TextRange[], { kind, open, close }: Omit<Pair, 'from' | 'to'>): void {
     const isAtStart = texts.some(({ from }) => from === this.cursor);
     this.change(
       texts.flatMap(({ from, to }) => [
@@ -107,10 +107,10 @@ export class Rewrite {
    *
    *     '**a‸b**' Enter → '**a**⏎**‸b**'
    */
-  split(gap: SourceRange): void {
+  split(gap: TextRange): void {
     for (;;) {
       const [pair] = this.pairs
-        .filter((each) => contains(textOf(each), gap))
+        .filter((each) => contains(innerRangeOf(each), gap))
         .sort((one, other) => other.from - one.from);
       if (pair === undefined) return;
       const { open, close } = pair;
@@ -130,7 +130,7 @@ export class Rewrite {
   }
 
   /** Moves text to the other side of a mark. A cursor inside it or at its end moves with it. */
-  move({ from, to }: SourceRange, target: number): void {
+  move({ from, to }: TextRange, target: number): void {
     const offset = this.cursor - from;
     const changes = this.change([
       { from, to },
@@ -155,7 +155,7 @@ export class Rewrite {
       if (pair === undefined) return;
       const { label = '', ...link } = pair;
       const close = `][${label}]`;
-      const { to } = textOf(pair);
+      const { to } = innerRangeOf(pair);
       this.pairs = this.pairs.filter((each) => each !== pair);
       // The new marks go before the last bracket, so that they stay within the pairs around them.
       this.change({ from: pair.to - 1, insert: close.slice(pair.close.length - 1, -1) });
@@ -193,7 +193,7 @@ export class Rewrite {
 
   #losesLabel(pair: Pair): boolean {
     if (pair.label === undefined) return false;
-    const { from, to } = textOf(pair);
+    const { from, to } = innerRangeOf(pair);
     return (
       this.doc.sliceString(from, to) !== pair.label || /^\][[(:]/.test(this.doc.sliceString(pair.to - 1, pair.to + 1))
     );
@@ -250,15 +250,13 @@ export class Rewrite {
    *     'a ‸**(b)**' Backspace → '**a‸(b)**'
    */
   #moveMark(pair: Pair, way: 'grow' | 'shrink'): boolean {
-    const text = textOf(pair);
+    const text = innerRangeOf(pair);
     const inner = this.doc.sliceString(text.from, text.to);
     // The lengths of the words just outside the pair, and of the punctuation just inside it.
     const wordBefore = lengthOf(/[\p{L}\p{N}\p{M}]*$/u, this.doc.sliceString(Math.max(0, pair.from - 100), pair.from));
     const wordAfter = lengthOf(/^[\p{L}\p{N}\p{M}]*/u, this.doc.sliceString(pair.to, pair.to + 100));
-    const [firstPunctuation, lastPunctuation] = [
-      lengthOf(/^[^\p{L}\p{N}]/u, inner),
-      lengthOf(/[^\p{L}\p{N}]$/u, inner),
-    ];
+    const firstPunctuation = lengthOf(/^[^\p{L}\p{N}]/u, inner);
+    const lastPunctuation = lengthOf(/[^\p{L}\p{N}]$/u, inner);
     const isUnderscore = pair.open.startsWith('_');
     const isStartRefused = wordBefore > 0 && (firstPunctuation > 0 || isUnderscore);
     const isEndRefused = wordAfter > 0 && (lastPunctuation > 0 || isUnderscore);
@@ -285,7 +283,7 @@ export class Rewrite {
    */
   #removeEmpty(): boolean {
     const empty = this.pairs.filter((pair) => {
-      const { from, to } = textOf(pair);
+      const { from, to } = innerRangeOf(pair);
       // Keep an attachment's marks even if its text is empty, since a picture needs no caption.
       const isEmpty = from === to || (pair.kind === 'unit' && this.doc.sliceString(from, to).trim() === '');
       return isEmpty && pair.kind !== 'symbol' && !pair.close.includes('](attachments/');
@@ -304,9 +302,10 @@ export class Rewrite {
     for (const pair of this.pairs) {
       const style = styleOf(pair);
       if (style === null) continue;
-      const { from, to } = textOf(pair);
+      const { from, to } = innerRangeOf(pair);
       const text = this.doc.sliceString(from, to);
-      const [leading, trailing] = [text.length - text.trimStart().length, text.length - text.trimEnd().length];
+      const leading = text.length - text.trimStart().length;
+      const trailing = text.length - text.trimEnd().length;
       if (trailing > 0) {
         if (this.cursor > to - trailing && this.cursor <= to) this.pendingStyles.push(style);
         this.move({ from: to - trailing, to }, pair.to);
@@ -332,7 +331,7 @@ export class Rewrite {
       const second = byStart.get(first.to);
       if (second?.open !== first.open || !['style', 'code'].includes(first.kind)) continue;
       this.pairs = [...this.pairs.filter((pair) => pair !== first && pair !== second), { ...first, to: second.to }];
-      this.change({ from: textOf(first).to, to: textOf(second).from });
+      this.change({ from: innerRangeOf(first).to, to: innerRangeOf(second).from });
       return true;
     }
     return false;

@@ -1,16 +1,16 @@
 /** A run is a sequence of adjacent comment marks. It spans several positions, but looks like one to the user. */
 import type { EditorState } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { criticMarksBetween } from '../note-comments.ts';
-import type { SourceRange } from '../parsed-note.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import { parsedNoteOf } from './syntax.ts';
 
-export interface MarkRun extends SourceRange {
+export interface MarkRun extends TextRange {
   readonly marks: readonly CriticMark[];
 }
 
 /** Returns the runs in the lines of a range. */
-export function runsInLines(state: EditorState, { from, to }: SourceRange): MarkRun[] {
+export function runsInLines(state: EditorState, { from, to }: TextRange): MarkRun[] {
   const lines = { from: state.doc.lineAt(from).from, to: state.doc.lineAt(to).to };
   const runs: { from: number; to: number; marks: CriticMark[] }[] = [];
   for (const mark of criticMarksBetween(parsedNoteOf(state), lines)) {
@@ -26,7 +26,8 @@ export function runsInLines(state: EditorState, { from, to }: SourceRange): Mark
 export function runAt(state: EditorState, position: number): MarkRun | undefined {
   for (let range = { from: position, to: position }; ;) {
     const marks = criticMarksBetween(parsedNoteOf(state), range);
-    const [first, last] = [marks[0], marks.at(-1)];
+    const first = marks[0];
+    const last = marks.at(-1);
     if (first === undefined || last === undefined) return undefined;
     if (first.from === range.from && last.to === range.to) return { ...range, marks };
     range = { from: first.from, to: last.to };

@@ -6,7 +6,7 @@
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { sameEdit } from '../../notes/stamps/lines.ts';
 import { isPasted } from '../places/origins.ts';
-import { haveSameParent, isInCode, newLine, resultText } from '../places/places.ts';
+import { haveSameParent, isPlaceInCode, newLine, resultText } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
@@ -16,7 +16,9 @@ import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
 /** Drops `side`'s line in `twin` as a duplicate of `kept`. */
 export function dropDuplicate(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, addsNotice = true): void {
-  const [keptLine, dropped, remaining] = [kept.lines[otherSide(side)], twin.lines[side], twin.lines[otherSide(side)]];
+  const keptLine = kept.lines[otherSide(side)];
+  const dropped = twin.lines[side];
+  const remaining = twin.lines[otherSide(side)];
   const isOneEdit = keptLine !== null && dropped !== null && sameEdit(keptLine.edit, dropped.edit);
   if (addsNotice && !isOneEdit && hasBodyText(resultText(kept))) kept.finding ??= 'warning';
   // Another merge may keep the twin instead. The new stamp protects the kept line from that deletion.
@@ -64,7 +66,7 @@ export function keepBothPredicate(
     deletedByBoth.some((old) => hasBodyText(old.text) && !isReplaced(old.text, text));
   return (a, b) => {
     const text = resultText(a);
-    if (!hasNumber(text) || isHeading(text) || isInCode(a, parents)) return false;
+    if (!hasNumber(text) || isHeading(text) || isPlaceInCode(a, parents)) return false;
     const lines = [...a.lines, ...b.lines].filter((line) => line !== null);
     const isOneEdit = lines.every(({ edit }) => sameEdit(edit, lines[0]?.edit ?? null));
     const isRestoredText = lines.every(isPasted) && wasDeleted(text);

@@ -11,7 +11,7 @@ import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import { quoteVersion } from '../../text/second-version.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import { firstAddedId, type ConflictSigner } from '../passages/settle-passage.ts';
 import { isTouchedBy, resultText, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
@@ -70,7 +70,8 @@ function holderOf(
   side: Side,
   budget: DiffBudget,
 ): LinePlace | undefined {
-  const [body, words] = [bodyOf(old), WordBag.of(old)];
+  const body = bodyOf(old);
+  const words = WordBag.of(old);
   if (words.size < fewestWords || isRow(old) || mayHaveCriticMarks(old)) return undefined;
   const [holder, ...more] = candidates.filter((place) => {
     if (place.result.length !== 1 || !budget.spend(textOn(place, side).length)) return false;
@@ -102,7 +103,9 @@ function isJoinedTo(holder: LinePlace, old: string, side: Side): boolean {
  */
 function carryChange(place: LinePlace, holder: LinePlace, context: Context): void {
   const { stamp, budget } = context;
-  const [[changed], [target], base] = [place.result, holder.result, place.base ?? ''];
+  const [changed] = place.result;
+  const [target] = holder.result;
+  const base = place.base ?? '';
   if (changed === undefined || target === undefined) return;
   // A tick stays with its own task, and a line that keeps none of its words is a different line.
   const hasOtherBox = splitMarker(changed.text).marker[2] !== splitMarker(base).marker[2];
@@ -168,9 +171,9 @@ function keeperFirst(body: string, [first, second]: PerSide<LinePlace>): PerSide
  */
 function keepAsLines(dropped: readonly LinePlace[], holder: Passage, side: Side, { stamp, budget }: Context): void {
   const { host, base, lines } = holder;
-  const lost = WordBag.of(textOf(lines[side])).without(WordBag.of(textOf(host.result)));
+  const lost = WordBag.of(textOfLines(lines[side])).without(WordBag.of(textOfLines(host.result)));
   if (lost.size === 0) return;
-  const takenOut = WordBag.of(base ?? '').without(WordBag.of(textOf(lines[otherSide(side)])));
+  const takenOut = WordBag.of(base ?? '').without(WordBag.of(textOfLines(lines[otherSide(side)])));
   for (const place of dropped) {
     const line = place.lines[otherSide(side)];
     if (line === null || !budget.spend(line.text.length)) return;

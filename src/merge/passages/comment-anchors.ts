@@ -1,12 +1,13 @@
 /** Finds the text that each unsigned comment is about, and follows it into another version. */
 import { ChangeSet, type ChangeDesc } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { threadsOf } from '../../text/comment-threads.ts';
 import { commonEnds } from '../../notes/text/common-ends.ts';
 import { readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../text/tokens.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
-import { smallestChanges, splicesOf } from '../words/word-changes.ts';
+import { smallestChanges, splicesOfWordChanges } from '../words/word-changes.ts';
 
 /** A comment without a passage is taken to be about the word before it, up to this length. */
 const maxImpliedLength = 8;
@@ -15,13 +16,8 @@ const contextLength = 4;
 /** Bounds the characters that `sharedContext` compares on each side. */
 const maxSharedContext = 200;
 
-export interface Range {
-  readonly from: number;
-  readonly to: number;
-}
-
 /** The range is that of the comment's passage, and is empty if it has none. */
-export interface UnsignedComment extends Range {
+export interface UnsignedComment extends TextRange {
   readonly mark: CriticMark;
   /** The text that contains it, without marks. */
   readonly text: string;
@@ -30,13 +26,14 @@ export interface UnsignedComment extends Range {
 export interface MappedComment extends UnsignedComment {
   /** Whether the diff to the other text leaves the passage unchanged. */
   readonly isIntact: boolean;
-  readonly inOtherText: Range;
+  readonly inOtherText: TextRange;
 }
 
 export function unsignedCommentsIn(note: CommentFreeText): UnsignedComment[] {
   const places = threadsOf(note.marks).threads.flatMap((thread) => thread.places);
   return places.flatMap((place) => {
-    const [from, to] = [note.positionOf(place.from), note.positionOf(place.to)];
+    const from = note.positionOf(place.from);
+    const to = note.positionOf(place.to);
     const marks = place.tail.filter(({ type, source }) => type === 'comment' && readComment(source).signature === null);
     return marks.map((mark) => ({ mark, text: note.text, from, to }));
   });
@@ -49,9 +46,13 @@ export function mapBothWays(
   budget: DiffBudget,
 ): [MappedComment[], MappedComment[]] {
   if (first[0] === undefined || second[0] === undefined) return [[], []];
-  const [before, after] = [first[0].text, second[0].text];
+  const before = first[0].text;
+  const after = second[0].text;
   const tokens = tokensOf(before);
-  const changes = ChangeSet.of(splicesOf(tokens, smallestChanges(tokens, tokensOf(after), budget)), before.length);
+  const changes = ChangeSet.of(
+    splicesOfWordChanges(tokens, smallestChanges(tokens, tokensOf(after), budget)),
+    before.length,
+  );
   const inverse = changes.invertedDesc;
   return [first.map((each) => mapInto(after, each, changes)), second.map((each) => mapInto(before, each, inverse))];
 }
@@ -70,7 +71,8 @@ export function passageOf(comment: UnsignedComment): string {
 }
 
 export function contextOf(comment: UnsignedComment): [before: string, after: string] {
-  const [{ text, to }, start] = [comment, startOf(comment)];
+  const { text, to } = comment;
+  const start = startOf(comment);
   return [text.slice(Math.max(0, start - contextLength), start), text.slice(to, to + contextLength)];
 }
 
@@ -84,7 +86,8 @@ export function sharedContext(a: UnsignedComment, b: UnsignedComment): [before: 
 
 /** Returns the comment as it would be on each occurrence of `words` outside its own passage. */
 export function otherOccurrences(words: string, comment: UnsignedComment): UnsignedComment[] {
-  const [{ text }, start] = [comment, startOf(comment)];
+  const { text } = comment;
+  const start = startOf(comment);
   const found: UnsignedComment[] = [];
   if (words === '') return found;
   for (let from = text.indexOf(words); from !== -1; from = text.indexOf(words, from + words.length)) {

@@ -9,7 +9,7 @@
  */
 import { wordsOf } from '../../text/tokens.ts';
 import { isReplaced } from '../words/likeness.ts';
-import { cellsOf, isListItem, isProse, isRow, isTicked, hasBodyText, splitMarker } from '../words/line-syntax.ts';
+import { cellTextsOf, isListItem, isProse, isRow, isTicked, hasBodyText, splitMarker } from '../words/line-syntax.ts';
 import { conflictingMerge, type MergedText } from '../words/merged-text.ts';
 import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
@@ -27,7 +27,8 @@ type Risk = 'two-entries' | 'two-versions' | 'warning' | null;
 
 /** Assesses the risk of applying the other side's change to a line that `side` has reworded. */
 function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
-  const [own, other] = [texts[side], texts[otherSide(side)]];
+  const own = texts[side];
+  const other = texts[otherSide(side)];
   const words = [wordsIn(base), wordsIn(own)] as const;
   if (words[0].join(' ') === words[1].join(' ')) return null;
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
@@ -45,7 +46,9 @@ function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
  * before that is just a row counter.
  */
 function riskInRow(base: string, texts: PerSide<string>, side: Side): Risk {
-  const [old, own, other] = [cellsOf(base), cellsOf(texts[side]), cellsOf(texts[otherSide(side)])];
+  const old = cellTextsOf(base);
+  const own = cellTextsOf(texts[side]);
+  const other = cellTextsOf(texts[otherSide(side)]);
   const nameAt = Math.max(
     0,
     old.findIndex((cell) => /\p{L}/u.test(cell)),

@@ -10,7 +10,7 @@ import { isCleanMerge } from '../words/merged-text.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { unwrapLines } from '../words/wrapping.ts';
 import { keptIds } from './kept-ids.ts';
-import { mergePassage, textOf } from './merge-passage.ts';
+import { mergePassage, textOfLines } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';
 import { quotesIn, unquote, type Quote } from './quotes.ts';
 
@@ -58,7 +58,7 @@ export function resolvePassages(
   const context = { stamp, sign, budget, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
   const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1], ...properties]), budget);
   for (const passage of passages) {
-    const deleter = sides.find((side) => passage.areParagraphs === true && !hasWords(textOf(passage.lines[side])));
+    const deleter = sides.find((side) => passage.areParagraphs === true && !hasWords(textOfLines(passage.lines[side])));
     if (deleter === undefined) {
       updateUnseenQuotes(passage, context);
       settle(passage, context);
@@ -77,9 +77,11 @@ function settle(passage: Passage, context: Context): void {
   const newest = mapSides((side) => lastChanged(lines[side]));
   const merged = mergePassage(passage, context.tableHeads.has(host), context.budget);
   const first = leadingSide(newest);
-  const [kept, other] = [newest[first], newest[otherSide(first)]];
+  const kept = newest[first];
+  const other = newest[otherSide(first)];
   if (kept === undefined || other === undefined) return;
-  const [texts, otherTexts] = [merged.versions[first].split('\n'), merged.versions[otherSide(first)].split('\n')];
+  const texts = merged.versions[first].split('\n');
+  const otherTexts = merged.versions[otherSide(first)].split('\n');
 
   const authors = editsByText([...lines[otherSide(first)], ...lines[first]]);
   let nextId = firstAddedId(other) + texts.length;
@@ -87,7 +89,7 @@ function settle(passage: Passage, context: Context): void {
   const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
   const ids = keptIds(texts, passage, first);
-  const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
+  const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOfLines(lines[first]) ? other : kept;
   let result = texts.map((text, i): StampedLine => ({
     id: ids.get(i) ?? firstAddedId(other) + i,
     text,
@@ -105,7 +107,8 @@ function settle(passage: Passage, context: Context): void {
     result.push(...otherTexts.map((text) => ({ ...added(text), edit: authors.get(text) ?? other.edit })));
 
   for (const place of passage.places) if (place !== host) vacate(place);
-  [host.lines[first], host.lines[otherSide(first)]] = [kept, other];
+  host.lines[first] = kept;
+  host.lines[otherSide(first)] = other;
   host.result = result;
   if (isChoice) host.finding = 'two-versions';
   else if (merged.needsReading) host.finding = 'warning';
@@ -135,12 +138,12 @@ function quoteDeletedParagraph(
   }
   if (
     changed === undefined ||
-    !hasWords(textOf(lines[side])) ||
-    unwrapLines(textOf(lines[side])) === unwrapLines(base ?? '')
+    !hasWords(textOfLines(lines[side])) ||
+    unwrapLines(textOfLines(lines[side])) === unwrapLines(base ?? '')
   )
     return;
   const { edit } = changed;
-  const version = textOf(lines[side]).split('\n');
+  const version = textOfLines(lines[side]).split('\n');
   const texts = edit === null ? version : ['', ...quoteVersion(version, sign(edit), 1)];
   host.lines[side] = changed;
   host.result = texts.map((text, i) => ({ id: firstAddedId(changed) + i, text, stamp, edit }));
@@ -166,7 +169,8 @@ function withQuotes(
     return lines.flatMap((line, i) => (line.text === others[i] ? [line] : [line, ...quote(others.slice(i, i + 1), 1)]));
   // Leave at least one line of each version between the common prefix and suffix.
   const most = Math.min(lines.length, others.length) - 1;
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < most && lines[start]?.text === others[start]) start += 1;
   while (start + end < most && lines.at(-1 - end)?.text === others.at(-1 - end)) end += 1;
   while (areParagraphs && start > 0 && others[start - 1] !== '') start -= 1;

@@ -3,6 +3,7 @@
  * identical ones are told apart by their passages. Either mistake has a cost: a new comment that is taken for an old one
  * is lost if the other side removed that, and an old one that is taken for new loses the other side's reply.
  */
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
@@ -16,7 +17,6 @@ import {
   sharedContext,
   unsignedCommentsIn,
   type MappedComment,
-  type Range,
   type UnsignedComment,
 } from './comment-anchors.ts';
 
@@ -37,7 +37,8 @@ export function nameUnsignedComments(
   sides: PerSide<CommentFreeText>,
   budget: DiffBudget,
 ): Map<CriticMark, string> {
-  const [inBase, inSides] = [unsignedCommentsIn(base), mapSides((side) => unsignedCommentsIn(sides[side]))];
+  const inBase = unsignedCommentsIn(base);
+  const inSides = mapSides((side) => unsignedCommentsIn(sides[side]));
   const paired = inSides.flatMap((inSide) =>
     pairUp(inBase, inSide, [isUnchanged, isMoved, isReworded, isMovedAndReworded], budget),
   );
@@ -106,7 +107,7 @@ function matchingSides(a: UnsignedComment, b: UnsignedComment): number {
 }
 
 /** Adjacent ranges do not overlap, but an empty range overlaps whatever it touches. */
-function overlaps(a: Range, b: Range): boolean {
+function overlaps(a: TextRange, b: TextRange): boolean {
   if (a.from === a.to || b.from === b.to) return a.from <= b.to && b.from <= a.to;
   return a.from < b.to && b.from < a.to;
 }

@@ -18,7 +18,7 @@ import {
 import { mayHaveTags } from '../../markdown/tags/tag-occurrences.ts';
 import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { isMechanical } from '../../notes/stamps/lines.ts';
-import { linesOf } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../notes/stamps/stamped-note.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import {
   flagStructure,
@@ -57,7 +57,9 @@ export function setAsideTagEdits(alignment: AlignedLines): TagChanges {
   for (const place of touched) {
     const isContested = sides.every((side) => isTouchedBy(place, side));
     for (const side of sides) {
-      const [line, before, after] = [place.lines[side], old.get(place), present[side].get(place)];
+      const line = place.lines[side];
+      const before = old.get(place);
+      const after = present[side].get(place);
       if (!line || !before || !after || !place.isChanged[side]) continue;
       if (!isMechanical(line.edit) || !differOnlyInTags(before, after)) continue;
       const edits = editsBetween(before, after, counts[side]);
@@ -99,7 +101,7 @@ function flagTag({ places, notes, histories }: AlignedLines, tag: string): void 
   const place = lines[tagged.findIndex(({ tags }) => tags.some((each) => areRelated(each, tag)))]?.place;
   if (place === undefined) return;
   for (const side of sides) {
-    const line = linesOf(notes[side]).find(({ id }) => id === place.id);
+    const line = stampedLinesOf(notes[side]).find(({ id }) => id === place.id);
     // In a block list, a side's edit may have left this line alone and deleted another.
     const retag = notes[side].earlier.findLast(({ replacedBy }) => isMechanical(replacedBy))?.replacedBy;
     place.lines[side] = line === undefined ? null : { ...line, edit: retag ?? line.edit };
@@ -110,7 +112,8 @@ function flagTag({ places, notes, histories }: AlignedLines, tag: string): void 
 
 /** Resets a side to the base, as if it hadn't changed the line. */
 function setAside(place: LinePlace, side: Side, stamp: Stamp): void {
-  const [line, other] = [place.lines[side], place.lines[otherSide(side)]];
+  const line = place.lines[side];
+  const other = place.lines[otherSide(side)];
   place.lines[side] = line && { ...line, text: place.base ?? '' };
   place.isChanged[side] = false;
   place.result = other === null ? [] : [place.isChanged[otherSide(side)] ? other : { ...other, stamp }];
@@ -176,7 +179,7 @@ function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: P
 
 /** Removing a tag from a sentence leaves its name behind. */
 function remainsAsWord({ oldOrder, notes }: AlignedLines, side: Side, tag: string): boolean {
-  const lines = new Map(linesOf(notes[side]).map(({ id, text }) => [id, text]));
+  const lines = new Map(stampedLinesOf(notes[side]).map(({ id, text }) => [id, text]));
   return oldOrder.some(({ id, base }) => countAsWord(tag, lines.get(id) ?? '') > countAsWord(tag, base ?? ''));
 }
 

@@ -1,15 +1,11 @@
 /** Splits a note into *statements*: sections and sentences. */
 import type { Text } from '@codemirror/state';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { isConflictHeading } from '../../text/second-version.ts';
 import { isEntry } from '../lines/blocks.ts';
 import { endsWithPunctuation, isBlank, isFence, isHeading, isRow, splitMarker } from '../words/line-syntax.ts';
 
-export interface TextSpan {
-  readonly from: number;
-  readonly to: number;
-}
-
-export interface NoteStatement extends TextSpan {
+export interface NoteStatement extends TextRange {
   readonly text: string;
   /** An `entry` is an item, a row, or other words that do not end like a sentence. */
   readonly type: 'section' | 'prose' | 'entry';
@@ -45,9 +41,13 @@ export function sectionsOf(note: Text): NoteStatement[] {
  */
 export function paragraphsIn({ from: start, text: section, context }: NoteStatement): NoteStatement[] {
   const paragraphs: NoteStatement[] = [];
-  let [to, outer, isInCode, isInQuote] = [start - 1, '', false, false];
+  let to = start - 1;
+  let outer = '';
+  let isInCode = false;
+  let isInQuote = false;
   for (const text of section.split('\n')) {
-    const [from, above] = [to + 1, paragraphs.at(-1)];
+    const from = to + 1;
+    const above = paragraphs.at(-1);
     to = from + text.length;
     isInQuote = text.startsWith('>') && (isInQuote || isConflictHeading(text));
     if (isInQuote || isBlank(text) || text === context) continue;
@@ -74,7 +74,8 @@ export function sentencesIn(paragraph: NoteStatement): NoteStatement[] {
   let end = paragraph.to - body.length;
   return parts.map((part) => {
     end += part.length;
-    const [from, text] = [end - part.trimStart().length, part.trim()];
+    const from = end - part.trimStart().length;
+    const text = part.trim();
     return { ...paragraph, from, to: from + text.length, text, type: typeOf(text) };
   });
 }

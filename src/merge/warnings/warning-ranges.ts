@@ -1,17 +1,17 @@
 /** Chooses the range that a merge warning covers, so that a single choice resolves it. */
 import type { Text } from '@codemirror/state';
-import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { MergeWarningReason } from '../../text/warning-reasons.ts';
-import { textOf } from '../passages/merge-passage.ts';
+import { textOfLines } from '../passages/merge-passage.ts';
 import { resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { isBlank, isHeading, hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import type { MergeWarningLocation } from './warning-locations.ts';
 import { findSuspectSentences } from './suspect-sentences.ts';
 import { overlap } from './repetitions.ts';
-import type { TextSpan } from './statements.ts';
 
-export interface MergeWarningRange extends TextSpan {
+export interface MergeWarningRange extends TextRange {
   readonly reason: MergeWarningReason;
   /** The places from which each side's author is taken. */
   readonly places: PerSide<LinePlace>;
@@ -32,7 +32,7 @@ export class MergeWarningRanges {
 
   constructor({ places }: AlignedLines, merged: StampedNote) {
     const byId = new Map(resultLines(places).map(({ line, place }) => [line.id, place]));
-    const lines = linesOf(merged);
+    const lines = stampedLinesOf(merged);
     this.#text = merged.text;
     this.#places = lines.map(({ id }) => byId.get(id));
     this.#indexes = new Map(lines.map(({ id }, i) => [id, i]));
@@ -46,14 +46,14 @@ export class MergeWarningRanges {
     const reason = place.breaksStructure;
     const isOfBlock = reason === undefined || (reason === 'code' && place.base !== null);
     if (author !== undefined && isOfBlock) return this.#ofBlock(place, index, author);
-    const { start, text, versions } = findSuspectSentences(textOf(place.result), texts);
+    const { start, text, versions } = findSuspectSentences(textOfLines(place.result), texts);
     const from = this.#text.line(index + 1).from + start;
     // The gate may have replaced the line.
     if (this.#text.sliceString(from, from + text.length) !== text) return null;
     return { reason: reason ?? 'merged', from, to: from + text.length, places: [place, place], texts: versions };
   }
 
-  ofRepetition(copies: PerSide<TextSpan>, flagged: readonly TextSpan[]): MergeWarningRange | null {
+  ofRepetition(copies: PerSide<TextRange>, flagged: readonly TextRange[]): MergeWarningRange | null {
     const [first, second] = copies.map(({ from }) => this.#places[this.#text.lineAt(from).number - 1]);
     if (first === undefined || second === undefined) return null;
     return { ...repeatedRange(this.#text, copies, flagged), places: [first, second] };
@@ -64,8 +64,10 @@ export class MergeWarningRanges {
    * side wrote in between become that side's text.
    */
   #ofBlock(place: LinePlace, index: number, author: Side): MergeWarningRange {
-    const [first, last] = [this.#endOfBlock(index, -1, author), this.#endOfBlock(index, 1, author)];
-    const [places, lines] = [this.#places.slice(first, last + 1), [...this.#text.iterLines(first + 1, last + 2)]];
+    const first = this.#endOfBlock(index, -1, author);
+    const last = this.#endOfBlock(index, 1, author);
+    const places = this.#places.slice(first, last + 1);
+    const lines = [...this.#text.iterLines(first + 1, last + 2)];
     for (const each of places) this.#covered.add(each);
     const texts = mapSides((side) => {
       const own = lines.filter((_, i) => places[i]?.lines[side] !== null);
@@ -102,11 +104,12 @@ export class MergeWarningRanges {
  */
 export function repeatedRange(
   merged: Text,
-  copies: PerSide<TextSpan>,
-  flagged: readonly TextSpan[],
+  copies: PerSide<TextRange>,
+  flagged: readonly TextRange[],
 ): Omit<MergeWarningRange, 'places'> {
   const upperSide = copies[0].from < copies[1].from ? 0 : 1;
-  const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
+  const upper = copies[upperSide];
+  const lower = copies[otherSide(upperSide)];
   const slice = (from: number, to: number): string => merged.sliceString(from, to);
   const common = { reason: 'repeated', to: lower.to } as const;
   const between = slice(upper.to, lower.from);
@@ -122,6 +125,6 @@ export function repeatedRange(
   return { ...common, from: upper.from, texts: mapSides((side) => (side === upperSide ? withUpper : withLower)) };
 }
 
-function fillsLines(merged: Text, { from, to }: TextSpan): boolean {
+function fillsLines(merged: Text, { from, to }: TextRange): boolean {
   return merged.lineAt(from).from === from && merged.lineAt(to).to === to;
 }

@@ -112,7 +112,7 @@ export class RelayProtocol {
       this.#notices.raise('stranger-refused', peer, 'it opened the carry protocol, which is for members only');
       return;
     }
-    const timed = timeout(null, answerTimeoutMs);
+    using timed = timeout(null, answerTimeoutMs);
     try {
       // A peer on a relayed connection isn't a neighbour, so nothing is relayed twice.
       if (this.#neighbours.connectionWith(peer) !== connection) throw new UnreachableError('no neighbour');
@@ -128,8 +128,6 @@ export class RelayProtocol {
         this.#notices.raise('bad-frame', peer, `carry: ${error.message}`);
       }
       stream.abort(new Error(reasonOf(error)));
-    } finally {
-      timed.clear();
     }
   }
 
@@ -167,8 +165,7 @@ export class RelayProtocol {
     // Bound the write buffer, because a neighbour could send acknowledgements without ever extending this stream's
     // window.
     stream.maxWriteBufferLength = 2 * networkLimits.relayWindowBytes;
-    const lane = this.#lanes.get(connection) ?? new RelayScheduler(() => ping(connection));
-    this.#lanes.set(connection, lane);
+    const lane = this.#lanes.getOrInsertComputed(connection, () => new RelayScheduler(() => ping(connection)));
     return { neighbour: asMemberId(connection.remotePeer.toString()), stream, lane };
   }
 

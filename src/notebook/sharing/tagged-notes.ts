@@ -39,7 +39,8 @@ export class TaggedNotes {
     const { notes, documents } = this.#options;
     if (candidates === undefined) return localTexts(this.#options);
     return candidates.flatMap((note) => {
-      const [local, committed] = [documents.local(note), notes.document(note)];
+      const local = documents.local(note);
+      const committed = notes.document(note);
       const exists = committed === null ? documents.isArriving(note) : local?.isDeleted !== true;
       const text = (local ?? committed)?.text;
       return exists && text !== undefined ? { note, title: '', text } : [];
@@ -57,9 +58,7 @@ export class TaggedNotes {
    * keystroke.
    */
   readerOf(session: LocalNote): TagReader {
-    const reader = this.#readers.get(session) ?? new TagReader();
-    this.#readers.set(session, reader);
-    return reader;
+    return this.#readers.getOrInsertComputed(session, () => new TagReader());
   }
 
   /** Returns which of `tags` occur in `text`, a version of this note. Must be called within `reading`. */

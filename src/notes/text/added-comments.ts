@@ -1,6 +1,7 @@
 // The state machine depends on this file from feature level 7 on, so changing its results requires a new level.
 import type { ChangeSet } from '@codemirror/state';
 import { mayHaveCriticMarks, passageEnd, signaturePattern } from './critic-marks.ts';
+import type { TextRange } from './text-range.ts';
 
 const anySignature = new RegExp(signaturePattern, 'g');
 const passageMark = /\{==|==\}/g;
@@ -8,7 +9,8 @@ const passageMark = /\{==|==\}/g;
 /** Returns true if `changes` inserts a comment mark in or directly beside one of the ordered ranges. */
 export function addsCommentIn(changes: ChangeSet, ranges: readonly Readonly<Record<'from' | 'to', number>>[]): boolean {
   if (ranges.length === 0) return false;
-  let [next, adds] = [0, false];
+  let next = 0;
+  let adds = false;
   changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     while ((ranges[next]?.to ?? Infinity) < from) next += 1;
     adds ||= (ranges[next]?.from ?? Infinity) <= to && mayHaveCriticMarks(inserted.toString());
@@ -35,7 +37,7 @@ export function repeatsComment(changes: ChangeSet, comments: ReadonlySet<string>
  * end could pair with the other's start.
  */
 export function overlapsNewThread(changes: ChangeSet, other: ChangeSet): boolean {
-  const passages: { from: number; to: number }[] = [];
+  const passages: TextRange[] = [];
   const starts: number[] = [];
   changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     for (const [mark] of inserted.toString().matchAll(passageMark)) {

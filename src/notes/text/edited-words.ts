@@ -2,13 +2,15 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import { touchesAny } from './deleted-ranges.ts';
 import type { Splice } from './splices.ts';
+import type { TextRange } from './text-range.ts';
 
 /**
  * Matches the letters of a word in a script with spaces. The ranges are spelled out, because Unicode properties differ
  * between runtimes.
  */
 const letters = '[0-9A-Za-z\\u00c0-\\u1fff\\uac00-\\ud7a3]*';
-const [wordEnd, wordStart] = [new RegExp(`${letters}$`), new RegExp(`^${letters}`)];
+const wordEnd = new RegExp(`${letters}$`);
+const wordStart = new RegExp(`^${letters}`);
 const maxLetters = 30;
 
 /** Whether `changes` is in or next to a word of `text` that one of the `missed` edits, which led to that text, has changed. */
@@ -27,7 +29,7 @@ export function touchesEditedWord(
   // As a change, all the words can be mapped in linear time.
   let words = ChangeSet.of(splices, text.length);
   for (const edit of missed.toReversed()) {
-    const written: { from: number; to: number }[] = [];
+    const written: TextRange[] = [];
     edit.changes.desc.iterChangedRanges((_fromA, _toA, from, to) => void written.push({ from, to }));
     if (touchesAny(words, written)) return true;
     words = words.map(edit.changes.invertedDesc);

@@ -6,6 +6,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { Hasher } from '../encoding/hash128.ts';
 import type { EditorId } from '../types.ts';
+import type { TextRange } from './text-range.ts';
 import { surrogateSafeLength } from './unicode.ts';
 
 export interface MergeWarning {
@@ -166,7 +167,7 @@ function placeAfter(
   { from: start, text }: MergeWarning,
   changes: ChangeSet,
   insertions: readonly Insertion[],
-): { readonly from: number; readonly to: number } | null {
+): TextRange | null {
   if (start === null || start + text.length > changes.length) return null;
   const end = start + text.length;
   let keptLength = 0;
@@ -174,7 +175,8 @@ function placeAfter(
     keptLength += Math.max(0, Math.min(end, from + length) - Math.max(start, from));
   });
   if (keptLength === 0) return null;
-  const [from, to] = [changes.mapPos(start, 1), changes.mapPos(end, -1)];
+  const from = changes.mapPos(start, 1);
+  const to = changes.mapPos(end, -1);
   const typedOn = sentenceEnd.test(text.slice(-2)) ? undefined : insertions.find((each) => each.from === to);
   return { from, to: to + (typedOn?.text.split('\n', 1)[0]?.length ?? 0) };
 }
@@ -187,7 +189,7 @@ function startIn(insertions: readonly Insertion[], text: string): number | null 
 function isAboutSameChanges(a: MergeWarning, b: MergeWarning): boolean {
   if (a.from === null || b.from === null) return false;
   if (a.from + a.text.length <= b.from || b.from + b.text.length <= a.from) return false;
-  return authorsOf(a) === authorsOf(b);
+  return authorsKeyOf(a) === authorsKeyOf(b);
 }
 
 function encloses(outer: MergeWarning, inner: MergeWarning): boolean {
@@ -196,7 +198,7 @@ function encloses(outer: MergeWarning, inner: MergeWarning): boolean {
 }
 
 /** Returns a key that is the same for all warnings about the same two people. */
-export function authorsOf({ sides }: MergeWarning): string {
+export function authorsKeyOf({ sides }: MergeWarning): string {
   return sides
     .map(({ editor }) => editor ?? '')
     .sort()

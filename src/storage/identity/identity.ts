@@ -60,14 +60,10 @@ async function read(path: string): Promise<string | null> {
   const stats = await lstat(path).catch(nullIfMissing);
   if (stats === null) return null;
   if (!stats.isFile()) throw new IdentityDamagedError(path, 'the path is not a regular file');
-  const file = await open(path, constants.O_RDONLY);
-  try {
-    await makePrivate(path, file);
-    if ((await file.stat()).size > maxFileBytes) throw new IdentityDamagedError(path, 'the file is too long');
-    return await file.readFile('latin1');
-  } finally {
-    await file.close();
-  }
+  await using file = await open(path, constants.O_RDONLY);
+  await makePrivate(path, file);
+  if ((await file.stat()).size > maxFileBytes) throw new IdentityDamagedError(path, 'the file is too long');
+  return await file.readFile('latin1');
 }
 
 async function makePrivate(path: string, file: FileHandle): Promise<void> {
@@ -84,7 +80,7 @@ async function makePrivate(path: string, file: FileHandle): Promise<void> {
 }
 
 function format(key: Uint8Array): string {
-  const body = `raftpad identity ${formatVersion}\n${Buffer.from(key).toString('base64')}\n`;
+  const body = `raftpad identity ${formatVersion}\n${key.toBase64()}\n`;
   return `${body}${checksum(body)}\n`;
 }
 

@@ -102,7 +102,7 @@ class AgeCodec implements BackupCodec {
 
   async read(path: string, files: FileLayer): Promise<Uint8Array> {
     const { decrypter } = await this.#load();
-    const file = await files.open(path, 'read');
+    await using file = await files.open(path, 'read');
     try {
       const start = Buffer.alloc(maxHeaderBytes);
       await file.read(start, 0);
@@ -123,14 +123,13 @@ class AgeCodec implements BackupCodec {
     } catch (error) {
       if (isIoError(error)) throw error;
       throw error instanceof OtherKeyError ? lockedError(path) : damagedBackupError(path, 'it cannot be decrypted');
-    } finally {
-      await file.close();
     }
   }
 
   #load(): Promise<{ readonly encrypter: Encrypter; readonly decrypter: Decrypter }> {
     this.#ciphers ??= import('age-encryption').then(async (age) => {
-      const [encrypter, decrypter] = [new age.Encrypter(), new age.Decrypter()];
+      const encrypter = new age.Encrypter();
+      const decrypter = new age.Decrypter();
       encrypter.addRecipient(await age.identityToRecipient(this.#key));
       decrypter.addIdentity(this.#key);
       // Identities are tried in order, so this one is only asked if the header is intact and the key does not fit.

@@ -41,7 +41,7 @@ export function* changesSince(base: Buffer, chunks: Iterable<Uint8Array>): Gener
 }
 
 /** Returns null if the changes do not fit the base, or would give more than `maxBytes`. */
-export function applyChanges(base: Buffer, changes: Buffer, maxBytes: number): Buffer | null {
+export function applySnapshotChanges(base: Buffer, changes: Buffer, maxBytes: number): Buffer | null {
   // Two passes, because a tiny compressed file can have more steps than the heap could list.
   let totalBytes = 0;
   for (const part of partsOf(base, changes)) {
@@ -59,7 +59,8 @@ export function applyChanges(base: Buffer, changes: Buffer, maxBytes: number): B
 function* partsOf(base: Buffer, changes: Buffer): Generator<Buffer | null, void, void> {
   for (let at = 0; at < changes.length;) {
     if (at + stepBytes > changes.length) return yield null;
-    const [from, length] = [changes.readUInt32LE(at), changes.readUInt32LE(at + 4)];
+    const from = changes.readUInt32LE(at);
+    const length = changes.readUInt32LE(at + 4);
     at += stepBytes;
     const part = from === insertMark ? changes.subarray(at, at + length) : base.subarray(from, from + length);
     if (from === insertMark) at += length;

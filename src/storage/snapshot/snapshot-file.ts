@@ -102,12 +102,8 @@ export async function scanSnapshotFile(
   files: Pick<FileLayer, 'open'>,
   { decompress: doesDecompress, compression = threadPoolCompression }: ScanOptions,
 ): Promise<ScanResult> {
-  const file = await files.open(path, 'read');
-  try {
-    return await scan(path, file, doesDecompress, compression);
-  } finally {
-    await file.close();
-  }
+  await using file = await files.open(path, 'read');
+  return await scan(path, file, doesDecompress, compression);
 }
 
 async function scan(
@@ -199,16 +195,12 @@ export async function* readSnapshotData(
   compression = threadPoolCompression,
   arrival = completeFile,
 ): AsyncGenerator<Uint8Array> {
-  const file = await files.open(path, 'read');
-  try {
-    const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> =>
-      decompressChunk(compression, stored, plainBytes);
-    for await (const [, plain] of workAhead(storedChunks(path, file, id, arrival), plainOf)) {
-      yield plain;
-      release(plain);
-    }
-  } finally {
-    await file.close();
+  await using file = await files.open(path, 'read');
+  const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> =>
+    decompressChunk(compression, stored, plainBytes);
+  for await (const [, plain] of workAhead(storedChunks(path, file, id, arrival), plainOf)) {
+    yield plain;
+    release(plain);
   }
 }
 
@@ -273,7 +265,8 @@ async function* storedChunks(
 
 /** Returns an allocator that alternates between two buffers, because the previous chunk is still in use. */
 function twoBuffers(): (length: number) => Buffer {
-  let [now, before] = [Buffer.alloc(0), Buffer.alloc(0)];
+  let now = Buffer.alloc(0);
+  let before = Buffer.alloc(0);
   return (length) => {
     [now, before] = [before.length < length ? Buffer.allocUnsafe(length) : before, now];
     return now.subarray(0, length);

@@ -110,28 +110,22 @@ class DirectorySnapshotStore implements SnapshotStore {
     if (second !== undefined) return;
     const { id } = only.snapshot;
     const path = this.#pathOf(id, only.path === this.#pathOf(id) ? 'copy.snapshot' : 'snapshot');
-    const source = await this.source(id);
-    try {
-      // Copy byte for byte, so that both files have the same ID.
-      await this.#create(path, async (file) => {
-        for (let at = 0; at < id.bytes; at += copyChunkBytes)
-          await file.write(await source.read(at, copyChunkBytes), at);
-      });
-    } finally {
-      await source.close();
-    }
+    await using source = await this.source(id);
+    // Copy byte for byte, so that both files have the same ID.
+    await this.#create(path, async (file) => {
+      for (let at = 0; at < id.bytes; at += copyChunkBytes) await file.write(await source.read(at, copyChunkBytes), at);
+    });
   }
 
   async #create(path: string, fill: (file: OpenFile) => Promise<unknown>): Promise<StoredSnapshot> {
     this.#writes += 1;
     const temporary = `${path}.${this.#writes}.tmp`;
     try {
-      const file = await this.#files.open(temporary, 'create');
-      try {
+      // Close the file before reading it back.
+      {
+        await using file = await this.#files.open(temporary, 'create');
         await fill(file);
         await file.sync();
-      } finally {
-        await file.close();
       }
       const snapshot = await verify(temporary, this.#files, { decompress: true, compression: this.#compression });
       await this.#install(temporary, { path, snapshot });
@@ -151,17 +145,19 @@ class DirectorySnapshotStore implements SnapshotStore {
     const file = await this.#files.open(path, 'read');
     this.#sources.set(path, (this.#sources.get(path) ?? 0) + 1);
     let closed: Promise<void> | null = null;
-    const close = async (): Promise<void> => {
+    const release = async (): Promise<void> => {
       await file.close();
       this.#sources.set(path, (this.#sources.get(path) ?? 1) - 1);
       await this.#removeObsolete();
     };
+    const close = (): Promise<void> => (closed ??= release());
     return {
       read: async (offset, length) => {
         const bytes = new Uint8Array(length);
         return bytes.subarray(0, await file.read(bytes, offset));
       },
-      close: () => (closed ??= close()),
+      close,
+      [Symbol.asyncDispose]: close,
     };
   }
 

@@ -1,6 +1,7 @@
 /** A colleague's change that arrives as a whole version, in a draft or a snapshot, carries no name. Its lines still tell. */
 import { ChangeSet } from '@codemirror/state';
-import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
@@ -17,7 +18,7 @@ export function withColleagueNamed(
   const [theirs, own] = warning.sides;
   if (theirs.editor !== null || warning.from === null) return warning;
   const { number } = present.text.lineAt(warning.from);
-  const [line] = linesOf(present, number - 1, number);
+  const [line] = stampedLinesOf(present, number - 1, number);
   if (line === undefined) return warning;
   const edits = [...present.earlier.filter(({ id }) => id === line.id), line].flatMap(({ edit }) => edit ?? []);
   const stamped = edits.findLast(({ editor }) => editor !== parts.self)?.editor;
@@ -30,15 +31,17 @@ function lastLoggedEditor(
   note: NoteId,
   lineId: number,
 ): EditorId | undefined {
-  const [committed, version = 0] = [notes.find(note)?.stamped() ?? null, notes.document(note)?.version];
-  const index = committed === null ? -1 : linesOf(committed).findIndex(({ id }) => id === lineId);
+  const committed = notes.find(note)?.stamped() ?? null;
+  const version = notes.document(note)?.version ?? 0;
+  const index = committed === null ? -1 : stampedLinesOf(committed).findIndex(({ id }) => id === lineId);
   if (committed === null || index < 0) return undefined;
-  let { from, to }: { from: number; to: number } = committed.text.line(index + 1);
+  let { from, to }: TextRange = committed.text.line(index + 1);
   const edits = notes.find(note)?.history(Math.max(0, version - maxSearchedEdits)) ?? [];
   for (const { editor, changes } of edits.toReversed()) {
     const back = ChangeSet.fromJSON(changes).invertedDesc;
     if (editor !== self && back.touchesRange(from, to) !== false) return editor;
-    [from, to] = [back.mapPos(from, -1), back.mapPos(to, 1)];
+    from = back.mapPos(from, -1);
+    to = back.mapPos(to, 1);
   }
   return undefined;
 }

@@ -34,8 +34,7 @@ function recordsByNote(entries: OutboxEntries): Map<NoteId, NumberedRecords> {
   const notes = new Map<NoteId, NumberedRecords>();
   for (const [key, record] of entries) {
     const [note = '', kind, number] = key.split('/');
-    if (kind === 'draft')
-      notes.set(note, (notes.get(note) ?? new Map<number, Uint8Array>()).set(Number(number), record));
+    if (kind === 'draft') notes.getOrInsertComputed(note, () => new Map()).set(Number(number), record);
   }
   return notes;
 }
@@ -47,7 +46,10 @@ function replayUntilGap(records: NumberedRecords): { version: StampedNote | null
   for (const [number, record] of records) {
     const next: StampedNote | null = applyRecord(rest.length === 0 && records.has(number - 1) ? version : null, record);
     if (next === null) rest.push(record);
-    else [version, rest] = [next, []];
+    else {
+      version = next;
+      rest = [];
+    }
   }
   return { version, rest };
 }

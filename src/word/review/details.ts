@@ -16,7 +16,8 @@ interface CharacterDetails {
   readonly address?: string | null | undefined;
 }
 
-const [firstSign, signCount] = [0xf0000, 0x20000];
+const firstSign = 0xf0000;
+const signCount = 0x20000;
 const signs = /[\u{f0000}-\u{10ffff}]/gu;
 
 export class ComparedDetails {
@@ -86,8 +87,9 @@ export class ComparedDetails {
   }
 
   #sign(key: string, spelling: string, side: DetailSide): string {
-    const sign = this.#signsByKey.get(key) ?? String.fromCodePoint(firstSign + (this.#signsByKey.size % signCount));
-    this.#signsByKey.set(key, sign);
+    const sign = this.#signsByKey.getOrInsertComputed(key, () =>
+      String.fromCodePoint(firstSign + (this.#signsByKey.size % signCount)),
+    );
     this.#spellings[side].set(sign, spelling);
     return sign;
   }

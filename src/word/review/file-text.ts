@@ -1,6 +1,6 @@
 /** The original plain text of a Word file, with the positions of its tracked changes and comments. See `plain-text.ts`. */
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Run } from '../../markdown/writing/content.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { Attribution, ParagraphRole, WordDocument } from '../reader/document.ts';
 import { toPlainText } from '../plain-text.ts';
 import { segmentsOf, type LineRole, type Segment } from './segments.ts';
@@ -14,26 +14,26 @@ export interface FileText {
   /** The tracked changes, in document order. */
   readonly changes: readonly TrackedChange[];
   /** The passage of each comment, by its ID. */
-  readonly passages: ReadonlyMap<string, SourceRange>;
+  readonly passages: ReadonlyMap<string, TextRange>;
   /** Whether each task is ticked, by the position of its line. */
   readonly tasks: ReadonlyMap<number, boolean>;
   readonly hasTitle: boolean;
 }
 
 /** `origin` is the segment's range in the original text without list labels, which stays the same from one review round to the next. */
-export type FileSegment = Segment & { readonly origin: SourceRange };
+export type FileSegment = Segment & { readonly origin: TextRange };
 
 /** A tracked change, or a part of one. */
 export interface FileEdit {
   readonly by: Attribution;
   readonly segments: readonly FileSegment[];
-  readonly origin: SourceRange;
+  readonly origin: TextRange;
   /** Present instead of segments if the edit gives this line another role. */
   readonly restyledLine?: FileSegment;
 }
 
 /** The text that one person has deleted and inserted at one place. It includes the edits that others have made within the insertion. */
-export interface TrackedChange extends FileEdit, SourceRange {
+export interface TrackedChange extends FileEdit, TextRange {
   /** Its start in `FileText.accepted`. */
   readonly acceptedFrom: number;
   /** The role of the line in which the change begins. */
@@ -57,12 +57,14 @@ export function fileTextOf(segments: readonly FileSegment[]): FileText {
   const tasks = new Map<number, boolean>();
   const runs: (Run | null)[] = [];
   const changes: TrackedChange[] = [];
-  const passages = new Map<string, SourceRange>();
-  let [text, accepted] = ['', ''];
+  const passages = new Map<string, TextRange>();
+  let text = '';
+  let accepted = '';
   let role: LineRole = { type: 'paragraph' };
   let changeEnd = 0;
   for (const [index, segment] of segments.entries()) {
-    const [from, acceptedFrom] = [text.length, accepted.length];
+    const from = text.length;
+    const acceptedFrom = accepted.length;
     const by = editorOf(segment);
     if (by !== undefined && index >= changeEnd) {
       changeEnd = endOfChange(segments, index, by);
@@ -103,13 +105,13 @@ export function fileTextOf(segments: readonly FileSegment[]): FileText {
 }
 
 /** Returns the edit from the first to the last tracked segment, or null if there is none. */
-export function editOf(all: readonly FileSegment[]): FileEdit | null {
+export function fileEditOf(all: readonly FileSegment[]): FileEdit | null {
   const segments = all.slice(all.findIndex(editorOf), all.findLastIndex(editorOf) + 1);
   const by = segments[0] && editorOf(segments[0]);
   return by === undefined ? null : { by, segments, origin: originOf(segments) };
 }
 
-function originOf(segments: readonly FileSegment[]): SourceRange {
+function originOf(segments: readonly FileSegment[]): TextRange {
   return { from: segments[0]?.origin.from ?? 0, to: segments.at(-1)?.origin.to ?? 0 };
 }
 
@@ -140,7 +142,8 @@ export const editorOf = ({ inserted, deleted }: Segment): Attribution | undefine
 function endOfChange(segments: readonly Segment[], start: number, { author }: Attribution): number {
   let end = start;
   let isInNewLine = false;
-  let [gap, hasOthers] = ['', false];
+  let gap = '';
+  let hasOthers = false;
   for (let index = start, segment = segments[index]; segment !== undefined; segment = segments[++index]) {
     if (segment.type === 'anchor') continue;
     const isOwn = editorOf(segment)?.author === author;
@@ -148,7 +151,9 @@ function endOfChange(segments: readonly Segment[], start: number, { author }: At
       isInNewLine = isOwn && segment.inserted !== undefined;
     if (isOwn || isInNewLine) {
       if (hasOthers && (gap !== '' || !segment.inserted || !segments[end - 1]?.inserted)) break;
-      [end, gap, hasOthers] = [index + 1, '', false];
+      end = index + 1;
+      gap = '';
+      hasOthers = false;
     } else if (segment.inserted !== undefined) hasOthers = true;
     else {
       gap += segmentText(segment);

@@ -1,16 +1,16 @@
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { isOneOf, kindOf } from '../../markdown/node-kinds.ts';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Run } from '../../markdown/writing/content.ts';
 import type { PictureUrls } from '../../markdown/writing/write-runs.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { lineMarksAt } from '../../markdown/typing/line-marks.ts';
 import { contains, subtractRanges } from '../../markdown/typing/nodes.ts';
-import { adjoiningPairsAt, marksOf, pairsAround, textOf } from '../../markdown/typing/pairs.ts';
+import { adjoiningPairsAt, marksOf, pairsAround, innerRangeOf } from '../../markdown/typing/pairs.ts';
 import { Rewrite } from '../../markdown/typing/rewrite.ts';
-import { excerptAround } from './excerpts.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
+import { noteExcerptAround } from './excerpts.ts';
 import { replacementOf, segmentText, type FileText, type TrackedChange } from './file-text.ts';
 import { linePrefixFor, splitIntoLines, writeFragment, writeLines, type NewLine } from './new-text.ts';
 import { NoteText, rowNodes } from './note-text.ts';
@@ -35,15 +35,16 @@ export class MarkdownEdits {
    * Returns the Markdown edit for a change at `range` in the note's plain text, or null if the result would not match
    * what the reviewer saw.
    */
-  editFor(change: TrackedChange, range: SourceRange): Splice | null {
+  editFor(change: TrackedChange, range: TextRange): Splice | null {
     const edit = this.#translate(change, range);
     return edit !== null && !this.#removesUnseenText(edit) && this.#isFaithful(edit, change) ? edit : null;
   }
 
-  #translate(change: TrackedChange, range: SourceRange): Splice | null {
+  #translate(change: TrackedChange, range: TextRange): Splice | null {
     const { text, characters, source } = this.#note;
     const { runs, lines } = splitIntoLines(replacementOf(change));
-    const [first, last] = [characters[range.from - 1]?.block, characters[range.to - 1]?.block];
+    const first = characters[range.from - 1]?.block;
+    const last = characters[range.to - 1]?.block;
     if (first === undefined || last === undefined) return this.#linesAtTop(lines);
     if (change.newRole !== undefined) {
       const { line, textFrom } = lineMarksAt(this.#state, first.from);
@@ -95,7 +96,8 @@ export class MarkdownEdits {
   #replaceBlocks(first: SyntaxNode, last: SyntaxNode, insert: string): Splice {
     const { source, characters } = this.#note;
     const { line, textFrom } = lineMarksAt(this.#state, first.from);
-    const [{ from }, { to }] = [line, this.#state.doc.lineAt(last.to)];
+    const { from } = line;
+    const { to } = this.#state.doc.lineAt(last.to);
     if (insert !== '') return { from, to, insert };
     const [before = ''] = /\n(?:[ >]*\n)*$/.exec(source.slice(Math.max(0, from - 100), from)) ?? [];
     const [after = ''] = /^\n(?:[ >]*\n)*(?=.)/.exec(source.slice(to)) ?? [];
@@ -107,7 +109,7 @@ export class MarkdownEdits {
   }
 
   /** Like typing, this keeps pairs of marks balanced. New text goes inside them if it has its neighbour's formatting. */
-  #replaceText(change: TrackedChange, range: SourceRange, runs: readonly Run[], newLines: string): Splice | null {
+  #replaceText(change: TrackedChange, range: TextRange, runs: readonly Run[], newLines: string): Splice | null {
     const emptyCell = newLines === '' ? this.#note.emptyCellAt(range) : null;
     if (emptyCell !== null) {
       const words = writeFragment(runs, this.#pictures, true).trim();
@@ -120,7 +122,7 @@ export class MarkdownEdits {
     const isInCell = isRow(this.#note.characters[range.from - 1]?.block);
     const insert = isLiteral ? runs.map(toPlainText).join('') : writeFragment(own, this.#pictures, isInCell) + newLines;
 
-    const excerpt = excerptAround(this.#note, { ...target, insert });
+    const excerpt = noteExcerptAround(this.#note, { ...target, insert });
     const state = headlessEditor(excerpt.source);
     const local = { from: target.from - excerpt.from, to: target.to - excerpt.from };
     const rewrite = new Rewrite(
@@ -136,14 +138,15 @@ export class MarkdownEdits {
 
     const { changes, doc } = rewrite;
     if (doc.eq(state.doc)) return null;
-    let [from, to] = [Infinity, 0];
+    let from = Infinity;
+    let to = 0;
     changes.iterChangedRanges((start, end) => ([from, to] = [Math.min(from, start), end]));
     const replacement = doc.sliceString(from, to + doc.length - state.doc.length);
     return { from: excerpt.from + from, to: excerpt.from + to, insert: replacement };
   }
 
   /** Returns the source to replace, and the run of the file whose formatting applies there. */
-  #targetOf(change: TrackedChange, range: SourceRange, runs: readonly Run[]) {
+  #targetOf(change: TrackedChange, range: TextRange, runs: readonly Run[]) {
     const { characters, text } = this.#note;
     const [left = null, right = null] = this.#file.runs.slice(change.from - 1, change.from + 1);
     const afterLeft = characters[range.from - 1]?.to ?? 0;
@@ -161,8 +164,8 @@ export class MarkdownEdits {
     // The file does not show every pair of the note as formatting: a link to another note is plain text, for example.
     for (const pair of pairsAround(this.#state, at).reverse()) {
       if (pair.kind !== 'unit' && shared(neighbour) > 0) break;
-      if (at === textOf(pair).from) at = pair.from;
-      else if (at === textOf(pair).to) at = pair.to;
+      if (at === innerRangeOf(pair).from) at = pair.from;
+      else if (at === innerRangeOf(pair).to) at = pair.to;
     }
     return { target: { from: at, to: at }, neighbour };
   }
@@ -188,7 +191,7 @@ export class MarkdownEdits {
    */
   #isFaithful(edit: Splice, change: TrackedChange): boolean {
     const shownLength = (source: string): number => withoutSpaces(new NoteText(source).text).length;
-    const excerpt = excerptAround(this.#note, edit);
+    const excerpt = noteExcerptAround(this.#note, edit);
     let growth = -withoutSpaces(this.#file.text.slice(change.from, change.to)).length;
     for (const segment of replacementOf(change)) {
       const footnote = segment.type === 'run' && segment.run.type === 'footnote' ? segment.run.text : null;

@@ -8,7 +8,7 @@
 import type { ReviewSummary } from '../../api/import-export/word-import.ts';
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
 import { commentedNote } from '../../markdown/only-comments.ts';
-import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { createUniqueNamer, replySplices } from '../../text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';
@@ -23,9 +23,9 @@ import { isDecided, isSameComment, KnownThreads, type KnownThread } from './know
 import { MarkdownEdits } from './markdown-edits.ts';
 import { NoteText } from './note-text.ts';
 import { ReviewPassages } from './passages.ts';
-import { contextOf, quoteAmendments, quoteChange, quoteText, type AttributedText } from './quotes.ts';
+import { changeContextOf, quoteAmendments, quoteChange, quoteText, type AttributedText } from './quotes.ts';
 import { addsOnlyComments, applySplices } from './review-edit.ts';
-import { nameOf, signatureTime, utcTimeOf } from './signatures.ts';
+import { authorNameOf, signatureTime, utcTimeOf } from './signatures.ts';
 import { threadMarks, type NewThread } from './thread-marks.ts';
 import { untrackedEdits } from './untracked-edits.ts';
 
@@ -52,7 +52,7 @@ export function planReview(
 interface PlannedThread {
   readonly id: string;
   readonly type: 'suggestions' | 'unplaced' | 'comments';
-  readonly passage: SourceRange | null;
+  readonly passage: TextRange | null;
   readonly comments: readonly AttributedText[];
   /** The comments to use if the thread has to go elsewhere. They quote what it refers to. */
   readonly displaced: readonly AttributedText[];
@@ -62,7 +62,7 @@ interface LocatedChange {
   readonly id: string;
   readonly change: TrackedChange;
   /** In the note's plain text. */
-  readonly range: SourceRange;
+  readonly range: TextRange;
   readonly edit: Splice | null;
 }
 
@@ -147,7 +147,7 @@ class ReviewPlanner {
   }
 
   /** If the line above inserted lines no longer exists, anchors them to the line below. */
-  #locate(change: TrackedChange): SourceRange | null {
+  #locate(change: TrackedChange): TextRange | null {
     const { from, to, segments } = change;
     const isInLabel = from === to && segments.some(({ inserted }) => inserted === undefined);
     if (isInLabel) return null;
@@ -163,8 +163,10 @@ class ReviewPlanner {
     const { text, accepted } = this.#file;
     const inserted = replacementOf(change).map(segmentText).join('');
     const { acceptedFrom } = change;
-    const alone = contextOf(change, text).join(inserted);
-    const withOthers = contextOf({ from: acceptedFrom, to: acceptedFrom + inserted.length }, accepted).join(inserted);
+    const alone = changeContextOf(change, text).join(inserted);
+    const withOthers = changeContextOf({ from: acceptedFrom, to: acceptedFrom + inserted.length }, accepted).join(
+      inserted,
+    );
     const { from, to } = this.#alignment.nearest(change);
     const isNear = (result: string): boolean =>
       this.#note.text.slice(Math.max(0, from - result.length), to + result.length).includes(result);
@@ -280,7 +282,7 @@ class ReviewPlanner {
   #signed(thread: string, comments: readonly AttributedText[]): string {
     const marks = comments.map((comment) => {
       const time = utcTimeOf(comment) ?? signatureTime(this.#savedAt);
-      return writeComment({ name: nameOf(comment), time, thread }, comment.text);
+      return writeComment({ name: authorNameOf(comment), time, thread }, comment.text);
     });
     return marks.join('');
   }

@@ -1,5 +1,5 @@
 /** Writes the marks of new threads and replies into a note that may already have others. */
-import type { SourceRange } from '../../markdown/parsed-note.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
@@ -7,7 +7,7 @@ import type { Splice } from '../../notes/text/splices.ts';
 export interface NewThread {
   readonly id: string;
   /** The commented range, in the note's source with comment markup stripped. */
-  readonly passage: SourceRange;
+  readonly passage: TextRange;
   /** The markup for the thread's comments. */
   readonly comments: string;
 }
@@ -22,7 +22,8 @@ export function threadMarks(
   const ends: Splice[] = [];
   for (const thread of threads) {
     const { id, passage, comments } = thread;
-    const [from, to] = [bare.sourceOf(passage.from), bare.sourceOf(passage.to - 1) + 1];
+    const from = bare.sourceOf(passage.from);
+    const to = bare.sourceOf(passage.to - 1) + 1;
     if (passage.from === passage.to) {
       ends.push({ from, to: from, insert: comments });
       continue;

@@ -9,14 +9,15 @@ import { isGeneratedId } from '../../markdown/exported-parts.ts';
 import { elementOfTag } from '../../markdown/grammar/html-tags.ts';
 import { imageNodes, isOneOf, isPlacedAt, nameOf, type NodeNameAt } from '../../markdown/node-kinds.ts';
 import { isCriticMark } from '../../markdown/note-comments.ts';
-import { isTag, linkTextOf, type SourceRange } from '../../markdown/parsed-note.ts';
+import { isTag, linkTextOf } from '../../markdown/parsed-note.ts';
 import { noteAtAddress } from '../../markdown/addresses.ts';
 import type { VisibleText } from '../../markdown/visible-text.ts';
+import type { TextRange } from '../../notes/text/text-range.ts';
 import { equationOf } from './equations/equation.ts';
 import type { OfficeMath } from './equations/omml.ts';
 import type { NoteScope } from './note-scope.ts';
 import { ParagraphContent } from './paragraph-content.ts';
-import { childrenOf, type ParagraphPiece } from './pieces.ts';
+import { paragraphChildrenOf, type ParagraphPiece } from './pieces.ts';
 import { textRuns, xmlText, type HyperlinkTarget, type RunFormat } from './runs.ts';
 import { colours, shadingOf, styleIds, textWidthTwips } from './styles.ts';
 
@@ -73,7 +74,7 @@ export class InlineWriter {
   }
 
   /** Writes the given range of a node. Avoids recursion, because malicious input can nest deeply. */
-  write(root: SyntaxNode, range: SourceRange = root): ParagraphPiece[][] {
+  write(root: SyntaxNode, range: TextRange = root): ParagraphPiece[][] {
     this.#written = range.from;
     for (let child = root.firstChild; child !== null; child = child.nextSibling)
       child.cursor().iterate(
@@ -235,7 +236,7 @@ export class InlineWriter {
     const direction = directionOf(this.#shown.textOf(range)) ?? this.#setting.direction;
     const writer = new InlineWriter(this.#scope, this.#shown, { direction, format: {}, roomTwips: textWidthTwips });
     const pieces = writer.write(node, range).flat();
-    const children = [...textRuns(' ', {}, direction), ...childrenOf(pieces, direction, this.#scope)];
+    const children = [...textRuns(' ', {}, direction), ...paragraphChildrenOf(pieces, direction, this.#scope)];
     footnotes.fill(number, [new Paragraph({ style: styleIds.footnote, bidirectional: direction === 'rtl', children })]);
     this.#footnoteNumber(number, node);
     return null;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { referenceParser, referencesIn } from '../../../src/import-export/shared/references.ts';
+import { referenceParser, fileReferencesIn } from '../../../src/import-export/shared/references.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 
 const blockReference = '((6512bd43-d9ca-46e0-8b65-2dca0a1b2c3d))';
@@ -16,7 +16,7 @@ const line = fc.tuple(
 it('finds the same references in a selective parse as in a full one', async () => {
   const notes = fc.array(line, { maxLength: 12, size: 'max' }).map((lines) => lines.flat().join(''));
   const agrees = (text: string): void => {
-    expect(referencesIn(text, runToCompletion(referenceParser.parse(text)))).toEqual(referencesIn(text));
+    expect(fileReferencesIn(text, runToCompletion(referenceParser.parse(text)))).toEqual(fileReferencesIn(text));
   };
   await fc.assert(fc.property(notes, agrees), { numRuns: 500 });
 });

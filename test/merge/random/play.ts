@@ -3,7 +3,7 @@ import { ChangeSet } from '@codemirror/state';
 import { mergeNotes, type MergeContext } from '../../../src/merge/merge-notes.ts';
 import { vectorAfter, logWriter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
-import { linesOf, newNote, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, newNote, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { editsOf, mechanicalEdits, type EditKind } from './edit-kinds.ts';
@@ -89,13 +89,15 @@ class Group {
   meet(who: Person, other: Person): void {
     const mergeAs = (writer: string, theirs: StampedNote, own: StampedNote) =>
       this.#merge(theirs, own, mergeContext(writer, own));
-    const [theirs, own] = [this.#notes[other], this.#notes[who]];
+    const theirs = this.#notes[other];
+    const own = this.#notes[who];
     const { note, isCorrected } = mergeAs(who, theirs, own);
     if (this.#story.mergesTwice && contentOf(mergeAs('Zoe', own, theirs).note) !== contentOf(note))
       this.#faults.push(`The merge of ${who} and ${other} depends on who merges.`);
     this.#isCorrected ||= isCorrected;
     const result = this.#hasLog(other) && note !== theirs ? committed(note) : note;
-    [this.#notes[who], this.#notes[other]] = [result, result];
+    this.#notes[who] = result;
+    this.#notes[other] = result;
     this.#record(`${who} meets ${other}${isCorrected ? ' (gate)' : ''}`, result);
   }
 
@@ -146,5 +148,5 @@ export function committed(note: StampedNote): StampedNote {
 }
 
 function contentOf(note: StampedNote): string {
-  return JSON.stringify(linesOf(note).map(({ id, text }) => [id, text]));
+  return JSON.stringify(stampedLinesOf(note).map(({ id, text }) => [id, text]));
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { covers, logWriter, maxWriters } from '../../../src/notes/stamps/version-vector.ts';
 import { changeBetween } from '../../../src/notes/stamps/difference.ts';
 import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
-import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { restamp, retitle } from '../../../src/notes/stamps/steps.ts';
 import { Random } from '../support/random.ts';
@@ -10,7 +10,7 @@ import { Laptop, laptops, noteWith } from '../support/stamps.ts';
 
 const textOf = (note: StampedNote): string => note.text.toString();
 const sortedLines = (note: StampedNote): string[] => note.text.toJSON().sort();
-const idOf = (note: StampedNote, text: string): number => linesOf(note).find((line) => line.text === text)!.id;
+const idOf = (note: StampedNote, text: string): number => stampedLinesOf(note).find((line) => line.text === text)!.id;
 
 describe('an edit', () => {
   it("preserves a line's ID if someone types before it and presses Enter", () => {
@@ -36,12 +36,15 @@ describe('an edit', () => {
       { from: 0, insert: 'c\n' },
       name,
     );
-    expect(new Set(linesOf(twice).map(({ id }) => id)).size).toBe(4);
+    expect(new Set(stampedLinesOf(twice).map(({ id }) => id)).size).toBe(4);
   });
 
   it('produces the same lines in the log as in a draft', () => {
-    const [log, ana, random] = [new Laptop(logWriter(1)), new Laptop('ana'), new Random(2)];
-    let [committed, draft] = [noteWith('a\nb\nc'), noteWith('a\nb\nc')];
+    const log = new Laptop(logWriter(1));
+    const ana = new Laptop('ana');
+    const random = new Random(2);
+    let committed = noteWith('a\nb\nc');
+    let draft = noteWith('a\nb\nc');
     for (let sequence = 1; sequence <= 600; sequence += 1) {
       const from = random.below(draft.text.length + 1);
       const changes = {
@@ -50,9 +53,10 @@ describe('an edit', () => {
         insert: random.pick(['', 'a', 'bb', '\n']),
       };
       const name = { editor: 'ana', sequence, atMs: 0 };
-      [committed, draft] = [log.edit(committed, changes, name), ana.edit(draft, changes, name)];
+      committed = log.edit(committed, changes, name);
+      draft = ana.edit(draft, changes, name);
       const plain = (note: StampedNote): string =>
-        linesOf(note)
+        stampedLinesOf(note)
           .map(({ id, stamp, edit }) => `${id} ${stamp.step} ${edit?.sequence}`)
           .join();
       expect(plain(committed)).toBe(plain(draft));
@@ -64,7 +68,7 @@ describe('an edit', () => {
     const random = new Random(1);
     let note = noteWith('first');
     for (let i = 0; i < 1_500; i += 1) {
-      const before = i % 70 === 0 ? linesOf(note) : null;
+      const before = i % 70 === 0 ? stampedLinesOf(note) : null;
       const first = 1 + random.below(note.text.lines);
       const last = Math.min(note.text.lines, first + (i % 490 === 0 ? 300 : 0));
       note = ana.edit(note, {
@@ -73,7 +77,7 @@ describe('an edit', () => {
         insert: `\n${'xyz'[i % 3]!.repeat(9)}${i}!`,
       });
       if (before === null) continue;
-      const after = linesOf(note);
+      const after = stampedLinesOf(note);
       expect([...after.slice(0, first), ...after.slice(first + 1)]).toEqual([
         ...before.slice(0, first),
         ...before.slice(last),
@@ -95,21 +99,24 @@ describe('a merge', () => {
   it('leaves an empty line if each side deletes the line that the other kept', () => {
     const { ana, bo } = laptops();
     const base = noteWith('a\nb');
-    expect(linesOf(ana.merge(ana.edit(base, { from: 0, to: 2 }), bo.edit(base, { from: 1, to: 3 })))).toMatchObject([
-      { text: '' },
-    ]);
+    expect(
+      stampedLinesOf(ana.merge(ana.edit(base, { from: 0, to: 2 }), bo.edit(base, { from: 1, to: 3 }))),
+    ).toMatchObject([{ text: '' }]);
   });
 
   it("keeps another person's committed word when an edit is replayed", () => {
     const { ana, bo } = laptops();
-    const [base, name] = [noteWith('Bring:'), ana.nextEdit()];
+    const base = noteWith('Bring:');
+    const name = ana.nextEdit();
     const ordered = bo.edit(bo.append(base, ' tents'), { from: 12, insert: ' milk' }, name);
     expect(textOf(bo.merge(ordered, ana.repeat(base, { from: 6, insert: ' milk' }, name)))).toContain('tents');
   });
 
   it('applies a replayed edit only once', () => {
     const { ana, bo } = laptops();
-    const [base, name, edit] = [noteWith('List'), ana.nextEdit(), { from: 4, insert: '\nmi' }];
+    const base = noteWith('List');
+    const name = ana.nextEdit();
+    const edit = { from: 4, insert: '\nmi' };
     const draft = ana.append(ana.repeat(base, edit, name), 'lk');
     expect(textOf(bo.merge(bo.edit(base, edit, name), draft))).toBe('List\nmilk');
   });
@@ -126,14 +133,16 @@ describe('a merge', () => {
   it('produces a single conflict if two laptops merge the same line, in either order', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('We meet');
-    const [ten, eight] = [chen.append(base, ' at ten'), ana.append(base, ' at eight')];
+    const ten = chen.append(base, ' at ten');
+    const eight = ana.append(base, ' at eight');
     expect(textOf(chen.merge(ana.merge(ten, eight), bo.merge(eight, ten)))).toBe('We meet at eight\nWe meet at ten');
   });
 
   it('keeps a line that both sides wrote identically when one then deletes its own copy', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('Plan\nWe meet');
-    const [anas, bos] = [ana.append(base, ' at ten'), bo.append(base, ' at ten')];
+    const anas = ana.append(base, ' at ten');
+    const bos = bo.append(base, ' at ten');
     const both = chen.merge(anas, bos);
     for (const [laptop, own] of [
       [ana, anas],
@@ -154,7 +163,7 @@ describe('a merge', () => {
     const base = noteWith('List\n');
     const merged = chen.merge(ana.append(base, 'milk'), bo.append(base, 'eggs'));
     expect(
-      linesOf(merged, 1)
+      stampedLinesOf(merged, 1)
         .map(({ text, stamp }) => `${text} ${stamp.writer}`)
         .sort(),
     ).toEqual(['eggs bo', 'milk ana']);
@@ -164,10 +173,8 @@ describe('a merge', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('');
     bo.nowMs += 1;
-    const [anas, bos] = [
-      retitle(base, 'Trip', ana.nextStamp(), ana.nextEdit()),
-      retitle(base, 'Camp', bo.nextStamp(), bo.nextEdit()),
-    ];
+    const anas = retitle(base, 'Trip', ana.nextStamp(), ana.nextEdit());
+    const bos = retitle(base, 'Camp', bo.nextStamp(), bo.nextEdit());
     const merges = [chen.merge(chen.append(base, 'a'), anas), chen.merge(anas, bos), chen.merge(bos, anas)];
     expect(merges.map(({ title }) => title.text)).toEqual(['Trip', 'Camp', 'Camp']);
   });
@@ -186,7 +193,8 @@ describe('a merge', () => {
         (note, laptop) => laptop.append(note, `\n${laptop.name}`),
         noteWith('List'),
       );
-    const [a, b] = [written('a'), written('b')];
+    const a = written('a');
+    const b = written('b');
     const merged = laptops().ana.merge(a, b);
     expect(merged.vector.size).toBeLessThan(maxWriters);
     expect(covers(merged.vector, b.vector)).toBe(true);
@@ -216,7 +224,7 @@ it('a draft round-trips through its encoding, and corrupt bytes give null or a u
     ...note,
     vector: [...note.vector],
     text: null,
-    runs: linesOf(note),
+    runs: stampedLinesOf(note),
   });
   expect(plain(decodeDraft(bytes)!)).toEqual(plain(draft));
   for (let at = 0; at < bytes.length; at += 1) {

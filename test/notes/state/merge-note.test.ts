@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { covers } from '../../../src/notes/stamps/version-vector.ts';
-import { linesOf, newNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, newNote } from '../../../src/notes/stamps/stamped-note.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { retitle } from '../../../src/notes/stamps/steps.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
@@ -17,7 +17,7 @@ import { appending, laptops } from '../support/stamps.ts';
 const usualLimits = { ...limits };
 afterEach(() => void Object.assign(limits, usualLimits));
 
-const authorsOf = (version: StampedNote): unknown[] => linesOf(version).map(({ edit }) => edit?.editor);
+const authorsOf = (version: StampedNote): unknown[] => stampedLinesOf(version).map(({ edit }) => edit?.editor);
 const minutes = 60_000;
 
 function versionsOf(log: StampedLog): { text: string; authors: string[]; atMs: number }[] {
@@ -150,7 +150,8 @@ describe('a draft', () => {
   it('consumes the sequence number of an edit that it repeats, but not later ones', () => {
     const { ana, bo } = laptops();
     const log = new StampedLog('List');
-    const [name, edit] = [log.nextEdit('ana'), appending(log.committed, '\nmilk')];
+    const name = log.nextEdit('ana');
+    const edit = appending(log.committed, '\nmilk');
     const late = log.editing(name, edit);
     log.bring(ana.repeat(log.committed, edit, name, true));
     expect(log.run(late, 'ana')).toEqual(noEffect('duplicate-edit'));
@@ -247,7 +248,8 @@ describe('a rejected draft changes nothing', () => {
 
 describe('after a recovery', () => {
   function recoveredAndLost(): { recovered: StampedLog; lost: StampedLog } {
-    const [recovered, lost] = [new StampedLog('List'), new StampedLog('List')];
+    const recovered = new StampedLog('List');
+    const lost = new StampedLog('List');
     lost.type('bo', { from: 4, insert: '\nmilk' });
     recovered.beginEpoch({ index: 3, member: 'ana' }, 2);
     recovered.restart();

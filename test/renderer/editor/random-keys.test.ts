@@ -11,13 +11,13 @@
 import { isolateHistory } from '@codemirror/commands';
 import type { EditorState } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { frameAt, editableRangesOf } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import { pairsAround, pairsAt, innerRangeOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { appendix, RandomNoteGenerator } from './support/random-note-generator.ts';
@@ -45,7 +45,8 @@ it('a keystroke changes the visible text only at the cursor, exposes no marks, a
         keyboard.dispatch({ selection: { anchor, head }, userEvent: 'select.pointer' });
       }
       keyboard.dispatch({ annotations: isolateHistory.of('full') });
-      const [key, clipboard] = [notes.pick(keys), notes.pick(clipboards)];
+      const key = notes.pick(keys);
+      const clipboard = notes.pick(clipboards);
       const { state: before, text } = Object.assign(keyboard, { clipboard });
       if (isException(before, key, clipboard)) continue;
       const { state: after } = keyboard.press(key);
@@ -90,7 +91,7 @@ function isException(state: EditorState, key: string, clipboard: string): boolea
   const { heading, textFrom } = lineMarksAt(state, from);
   if (heading.startsWith('[') && from < textFrom) return true;
   if (frame?.name === 'FencedCode' && from <= frame.first.to) return true;
-  if (pairs.some((pair) => !contains(textOf(pair), { from, to: from }))) return true;
+  if (pairs.some((pair) => !contains(innerRangeOf(pair), { from, to: from }))) return true;
   const isInDefinition = nodeAround(state, from, -1, ['LinkReference']) !== null;
   // Code and definitions show pasted asterisks, and pasted lines go after a formula, image or note link.
   const isLiteral =
@@ -106,10 +107,8 @@ function allowedTexts(state: EditorState, key: string, clipboard: string, length
   const { from, to, empty } = state.selection.main;
   const letters = lettersOf(state);
   const all = joined(letters);
-  const [start, end] = [
-    joined(letters.filter((each) => each.to <= from)),
-    joined(letters.filter((each) => each.from >= to)),
-  ];
+  const start = joined(letters.filter((each) => each.to <= from));
+  const end = joined(letters.filter((each) => each.from >= to));
   if (key.startsWith('Alt-')) return [sorted(all)];
   if (key.startsWith('"')) return [start + key.slice(1, -1).trim() + end];
   if (key === 'Paste') return [start + clipboard.replace(/[\s*]/g, '') + end];
@@ -121,7 +120,7 @@ function allowedTexts(state: EditorState, key: string, clipboard: string, length
   return [key.endsWith('Delete') ? start + end.slice(count) : start.slice(0, start.length - count) + end];
 }
 
-interface Letter extends SourceRange {
+interface Letter extends TextRange {
   readonly text: string;
 }
 
@@ -140,7 +139,7 @@ function lettersOf(state: EditorState): Letter[] {
     const letter = { text, ...shown.sourceOf(index, index + 1) };
     const pair = pairs.filter((each) => contains(each, letter)).at(-1);
     // An inline footnote's brackets are marks, even though they are visible. A symbol counts as one character.
-    if (pair?.open === '^[' && !contains(textOf(pair), letter)) return [];
+    if (pair?.open === '^[' && !contains(innerRangeOf(pair), letter)) return [];
     if (pair?.kind !== 'symbol') return letter;
     return shown.positionOf(pair.from) === index ? { text, from: pair.from, to: pair.to } : [];
   });

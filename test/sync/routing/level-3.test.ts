@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
-import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { note, otherNote } from '../../notes/support/commands.ts';
@@ -9,7 +9,8 @@ import { Office } from './support/office.ts';
 /** Returns a group at feature level 2 in which Bo has written a line while offline. */
 function groupWithDraft() {
   const office = new Office({ laptops: 3, text: 'Bring tea\nMeet at nine', featureLevel: 2 });
-  const [ana, bo] = [office.laptop('A'), office.laptop('B')];
+  const ana = office.laptop('A');
+  const bo = office.laptop('B');
   const meet = (room: string): void => {
     office.arrange(room);
     office.wait(8_000);
@@ -35,12 +36,12 @@ it('a level 2 draft merges after the level has risen, and the log vouches for it
   meet('ABC');
   const committed = ana.notes.find(note)!.stamped()!;
   expect(committed.text.toString()).toBe('Bring milk\nMeet at ten');
-  expect(linesOf(committed).map(({ stamp }) => stamp.logged?.writer)).toEqual([ana.notes.logWriter, undefined]);
-  expect(linesOf(decodeDraft(encodeDraft(committed))!)).toEqual(linesOf(committed));
+  expect(stampedLinesOf(committed).map(({ stamp }) => stamp.logged?.writer)).toEqual([ana.notes.logWriter, undefined]);
+  expect(stampedLinesOf(decodeDraft(encodeDraft(committed))!)).toEqual(stampedLinesOf(committed));
   const restored = restoreState(ana.notes.capture().chunks());
-  expect([restored.digest(), linesOf(restored.find(note)!.stamped()!)]).toEqual([
+  expect([restored.digest(), stampedLinesOf(restored.find(note)!.stamped()!)]).toEqual([
     ana.notes.digest(),
-    linesOf(committed),
+    stampedLinesOf(committed),
   ]);
 });
 
@@ -68,7 +69,8 @@ it.each([
   'after an update from level %i, an uncertain merge notifies both authors, and the log stores %i merge warnings',
   (featureLevel, warnings) => {
     const office = new Office({ laptops: 3, text: '- [ ] Book the bus', featureLevel });
-    const [ana, bo] = [office.laptop('A'), office.laptop('B')];
+    const ana = office.laptop('A');
+    const bo = office.laptop('B');
     office.arrange('AC');
     office.wait(8_000);
     ana.edit(note, { from: 3, to: 4, insert: 'x' });

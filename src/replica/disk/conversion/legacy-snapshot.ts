@@ -13,7 +13,7 @@
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import { ByteQueue } from '../../../notes/encoding/byte-queue.ts';
-import { ByteReader, decodeText } from '../../../notes/encoding/byte-reader.ts';
+import { ByteReader, decodeString } from '../../../notes/encoding/byte-reader.ts';
 import { damagedSnapshotError } from '../../../notes/encoding/snapshot-error.ts';
 import { isValidId } from '../../../notes/state/valid-values.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -32,7 +32,8 @@ export async function readLegacyState(chunks: AsyncIterable<Uint8Array>): Promis
   const source = chunks[Symbol.asyncIterator]();
   try {
     const blocks = new Blocks(source);
-    if (decodeText(await blocks.take(magic.length)) !== magic) throw damagedSnapshotError('it does not begin like one');
+    if (decodeString(await blocks.take(magic.length)) !== magic)
+      throw damagedSnapshotError('it does not begin like one');
     const state = await readState(blocks);
     await blocks.end();
     return state;
@@ -68,7 +69,8 @@ async function readState(blocks: Blocks): Promise<LegacyState> {
   }
   for (let count = 0; count < members; count += 1) {
     const reader = new ByteReader(await blocks.next());
-    const [member, name] = [reader.text(), reader.text()];
+    const member = reader.text();
+    const name = reader.text();
     const addresses: string[] = [];
     while (!reader.atEnd) addresses.push(reader.text());
     state.roster.restore({ member, name, addresses, featureLevel: 1 });
@@ -85,7 +87,7 @@ async function readNote(head: ByteReader, blocks: Blocks): Promise<LegacyNote> {
   while (!head.atEnd) note.editors.set(head.text(), { sequence: head.number(), version: head.number() });
 
   let text = '';
-  while (text.length < units) text += decodeText(await blocks.next());
+  while (text.length < units) text += decodeString(await blocks.next());
   if (text.length !== units || text.includes('\r')) throw damagedSnapshotError('a text is invalid');
   note.text = Text.of(text.split('\n'));
 
@@ -105,7 +107,8 @@ function readEdit(record: ByteReader, editors: readonly string[]): LegacyEdit {
   const parts: WireChange = [];
   while (!record.atEnd) {
     const head = record.number();
-    const [length, kind] = [Math.floor(head / 4), head % 4];
+    const length = Math.floor(head / 4);
+    const kind = head % 4;
     if (kind === 0) parts.push(length);
     else parts.push(kind === 1 ? [length] : [length, ...record.text().split('\n')]);
   }
@@ -113,7 +116,7 @@ function readEdit(record: ByteReader, editors: readonly string[]): LegacyEdit {
 }
 
 function readId(reader: ByteReader): string {
-  return Buffer.from(reader.bytes(16)).toString('hex');
+  return reader.bytes(16).toHex();
 }
 
 /** Splits a stream of arbitrary chunks into blocks, which the caller may retain. */
