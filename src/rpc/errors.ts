@@ -1,6 +1,6 @@
 import type { ErrorCode } from '../api/contract.ts';
 import { limits } from '../notes/types.ts';
-import { isDiskFull, isOutOfDescriptors } from '../storage/errors.ts';
+import { decisiveError, isDiskFull, isOutOfDescriptors } from '../storage/errors.ts';
 
 /** A failed API call, with a machine-readable `code` and a human-readable `message`. */
 export class ApiError extends Error {
@@ -133,6 +133,7 @@ export const divergedError = (): ApiError =>
 export const missingAttachmentError = (): ApiError =>
   new ApiError('file-unreadable', 'This laptop does not have the attachment. Try again when it has arrived.');
 
-export function messageOf(error: unknown): string {
+export function messageOf(thrown: unknown): string {
+  const error = decisiveError(thrown);
   return error instanceof Error ? error.message : String(error);
 }

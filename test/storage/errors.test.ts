@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { messageOf } from '../../src/rpc/errors.ts';
 import { errorCode, isDiskFull, StorageFailedError } from '../../src/storage/errors.ts';
 
 const failure = (code: string): Error => Object.assign(new Error(`${code} from the disk`), { code });
@@ -27,6 +28,10 @@ describe('when both a write and closing the file fail', () => {
 
   it('any other failure has the code from closing', async () => {
     expect(errorCode(await thrownBy('EACCES', 'EIO'))).toBe('EIO');
+  });
+
+  it('the user is told what failed, and not that an error was suppressed', async () => {
+    expect(messageOf(await thrownBy('EACCES', 'EIO'))).toBe('EIO from the disk');
   });
 
   it('the message names the full disk', async () => {

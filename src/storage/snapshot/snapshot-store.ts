@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.ts';
-import { DiskFullError, isDiskFull, SnapshotDamagedError } from '../errors.ts';
+import { decisiveError, DiskFullError, isDiskFull, SnapshotDamagedError } from '../errors.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 import { threadPoolCompression, type Compression } from './compression.ts';
@@ -132,7 +132,7 @@ class DirectorySnapshotStore implements SnapshotStore {
       return snapshot;
     } catch (error) {
       await this.#files.remove(temporary).catch(() => undefined); // report the first error
-      throw isDiskFull(error) ? new DiskFullError(path, error) : error;
+      throw isDiskFull(error) ? new DiskFullError(path, error) : decisiveError(error);
     }
   }
 
