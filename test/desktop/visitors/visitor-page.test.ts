@@ -1,6 +1,9 @@
+import { globSync, readFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { createConnection } from 'node:net';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { outputDirectory } from '../../../build/project.ts';
 import { attachmentMarkdown, fileMarkdown } from '../../../src/api/attachments/attachments.ts';
 import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
 import { transports } from '../../support/members/visitor-client.ts';
@@ -424,3 +427,12 @@ function isListening(url: string): Promise<boolean> {
     socket.on('error', () => resolve(false));
   });
 }
+
+// Node's types declare these for the renderer too, so its type check accepts them. The bundler rewrites `using`, but the
+// result still needs `Symbol.dispose`.
+it.each(['visitor-page', 'lab'])('%s has no `using`, which older browsers lack', { tags: 'browser' }, (page) => {
+  const disposal = /DisposableStack|SuppressedError|Symbol\.(?:dispose|asyncDispose)/;
+  const scripts = globSync('assets/*.js', { cwd: join(outputDirectory, page) });
+  expect(scripts).not.toEqual([]);
+  expect(scripts.filter((name) => disposal.test(readFileSync(join(outputDirectory, page, name), 'utf8')))).toEqual([]);
+});
