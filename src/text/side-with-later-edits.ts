@@ -201,8 +201,8 @@ function match(a: readonly Token[], b: readonly Token[]): Matches {
       const second = b[j + n];
       if (first !== undefined && second !== undefined) matches.set(first, second).set(second, first);
     }
-    i = i + (added ? 0 : count);
-    j = j + (removed ? 0 : count);
+    i += added ? 0 : count;
+    j += removed ? 0 : count;
   }
   return matches;
 }

@@ -59,7 +59,7 @@ const withoutComments = EditorView.clipboardOutputFilter.of((text, state) => {
   for (const { source } of copied) {
     const at = text.indexOf(source, done);
     if (at >= 0) {
-      bare = bare + text.slice(done, at);
+      bare += text.slice(done, at);
       done = at + source.length;
     }
   }

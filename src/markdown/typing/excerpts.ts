@@ -178,7 +178,7 @@ function missingDetailsTags(state: EditorState, range: TextRange): Record<'above
     if (!isOneOf(node.name, ['DetailsStart', 'Summary', 'DetailsEnd']) || !contains(range, node)) return;
     if (node.name === 'DetailsStart') open += 1;
     else if (open === 0) {
-      opened = opened + 1;
+      opened += 1;
       open = 1;
     }
     if (node.name === 'DetailsEnd') open -= 1;

@@ -38,7 +38,7 @@ function crossings(order: readonly LinePlace[], numbers: LineNumbers): LinePlace
     if (number !== undefined) {
       const isPartComplete = highest === count - 1;
       if (isPartComplete) parts.push([]);
-      count = count + 1;
+      count += 1;
       highest = Math.max(highest, number);
     }
     parts.at(-1)?.push(place);

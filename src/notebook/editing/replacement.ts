@@ -78,12 +78,12 @@ function withWholeComments(changes: readonly Difference[], before: string, after
     const lowest = previous?.toA ?? 0;
     const highest = changes[i + 1]?.fromA ?? before.length;
     while (fromA > lowest && cutsMark(fromA, fromB)) {
-      fromA = fromA - 1;
-      fromB = fromB - 1;
+      fromA -= 1;
+      fromB -= 1;
     }
     while (toA < highest && cutsMark(toA, toB)) {
-      toA = toA + 1;
-      toB = toB + 1;
+      toA += 1;
+      toB += 1;
     }
     if (previous?.toA === fromA) widened.splice(-1, 1, { ...previous, toA, toB });
     else widened.push({ fromA, toA, fromB, toB });

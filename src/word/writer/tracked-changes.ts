@@ -98,8 +98,8 @@ function differencesOf(old: readonly ParagraphPiece[], wanted: readonly Paragrap
   const compareLooksUpTo = (end: number): void => {
     while (a < end) {
       if (lookOf(old[a]) === lookOf(wanted[b])) {
-        a = a + 1;
-        b = b + 1;
+        a += 1;
+        b += 1;
       } else replaceUpTo(a + 1, b + 1);
     }
   };
