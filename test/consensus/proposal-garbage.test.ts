@@ -14,7 +14,8 @@ it("completed commands do not accumulate in the heap's old generation", async ()
     const oldBytes = () => getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space').space_used_size;
     let sequence = 0;
     const proposals = new Proposals(systemClock, () => ++sequence);
-    const [commands, inFlight] = [100_000, 500];
+    const commands = 100_000;
+    const inFlight = 500;
     gc();
     const bytesBefore = oldBytes();
     while (sequence < commands) {

@@ -5,7 +5,9 @@ import { pidOf, sleep } from '../usage.ts';
 /** From the first signal on, tracks the most CPU time that the main thread uses without running a timer. Each signal prints it. */
 const blockProbe = `
   const usedMs = ({ user, system } = process.threadCpuUsage()) => (user + system) / 1000;
-  let [timer, lastMs, longestMs] = [null, Infinity, 0];
+  let timer = null;
+  let lastMs = Infinity;
+  let longestMs = 0;
   function sample() {
     longestMs = Math.max(longestMs, usedMs() - lastMs);
     lastMs = usedMs();

@@ -269,7 +269,8 @@ it('scrolling up through many images is smooth', async () => {
       const lines = () => [...document.querySelectorAll('.cm-line')].filter((line) => line.textContent.startsWith('photo'));
       const topOf = (line) => line.getBoundingClientRect().top;
       const line = lines().find((each) => topOf(each) > 56);
-      const [text, top] = [line.textContent, topOf(line)];
+      const text = line.textContent;
+      const top = topOf(line);
       document.querySelector('.cm-scroller').scrollTop -= 250;
       await settled();
       shifts.push(topOf(lines().find((each) => each.textContent === text)) - top);

@@ -13,7 +13,8 @@ const pageScript = `
   // The drawings adapt to a new size in the next real frame.
   const settled = () => new Promise((resolve) => paint(() => paint(resolve)));
   const frames = new Map();
-  let [lastId, aheadMs] = [0, 0];
+  let lastId = 0;
+  let aheadMs = 0;
   window.requestAnimationFrame = (run) => (frames.set(++lastId, run), lastId);
   window.cancelAnimationFrame = (id) => frames.delete(id);
 

@@ -10,7 +10,8 @@ export function editorSnapshotOf(page: Page): Promise<EditorSnapshot> {
     const { doc, selection: { main } } = view.state;
     const folds = [];
     for (let at = 0; at <= doc.length; at = view.lineBlockAt(at).to + 1) {
-      const [from, to] = [doc.lineAt(at).to, view.lineBlockAt(at).to];
+      const from = doc.lineAt(at).to;
+      const to = view.lineBlockAt(at).to;
       if (from < to) folds.push({ from, to });
     }
     return { text: doc.toString(), selection: { ...main.toJSON(), from: main.from, to: main.to }, folds };

@@ -27,7 +27,8 @@ it(
 
     const sentence = `document.querySelector('[data-testid=deletion] [data-testid=open-line] > span').lastChild`;
     const fromLeft = `['خطة', 'deleted', 'דנה'].map((word) => {
-    const [node, range] = [${sentence}, new Range()];
+    const node = ${sentence};
+    const range = new Range();
     range.setStart(node, node.data.indexOf(word));
     range.setEnd(node, node.data.indexOf(word) + word.length);
     return { word, left: range.getBoundingClientRect().left };
