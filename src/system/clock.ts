@@ -36,16 +36,6 @@ export function localTime(atMs: number): string {
   return new Date(atMs - offsetMs).toISOString().slice(0, 16).replace('T', ' ');
 }
 
-/**
- * Returns the delay until the next multiple of `intervalMs` on the clock. Periodic work that is scheduled with whole
- * seconds then runs together, and wakes the CPU only once.
- */
-export function untilNextBeatMs(clock: Pick<Clock, 'awakeMs'>, intervalMs: number): number {
-  // A timer may fire just before its beat, which must not make it fire twice.
-  const earlyMs = 10;
-  return intervalMs + earlyMs - ((Math.floor(clock.awakeMs()) + earlyMs) % intervalMs);
-}
-
 export function delay(clock: Clock, delayMs: number): Promise<void> {
   return new Promise((resolve) => clock.after(delayMs, resolve));
 }

@@ -1,5 +1,5 @@
 import { smallClusterSize } from '../../raft/small-cluster.ts';
-import { systemClock, untilNextBeatMs } from '../../system/clock.ts';
+import { untilNextBeatMs } from '../shared/beat.ts';
 import type { FramedStream } from '../transport/framed-stream.ts';
 
 interface SilenceListener {
@@ -179,7 +179,7 @@ export class KeepAlive {
 
   #nextTick(): NodeJS.Timeout {
     // A resting stream ticks on a whole second, together with the member's other timers.
-    const restingMs = this.#restingMs - keepAliveMs + untilNextBeatMs(systemClock, keepAliveMs);
+    const restingMs = this.#restingMs - keepAliveMs + untilNextBeatMs(performance.now(), keepAliveMs);
     return setTimeout(() => this.#onTick(), this.#isResting ? restingMs : keepAliveMs);
   }
 }

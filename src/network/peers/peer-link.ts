@@ -1,5 +1,5 @@
 import type { Connection, Stream } from '@libp2p/interface';
-import { systemClock, untilNextBeatMs } from '../../system/clock.ts';
+import { untilNextBeatMs } from '../shared/beat.ts';
 import { ProtocolError } from '../errors.ts';
 import { detectNewerVersion, isUnsupported, type VersionMismatch } from '../shared/protocol-versions.ts';
 import { decodePeerFrame, encodePeerFrame } from '../codec/frame-codec.ts';
@@ -217,7 +217,8 @@ export class PeerLink {
   }
 
   #scheduleRetry(): void {
-    if (this.#failures >= failuresUntilAway) return this.#scheduleInTurn(untilNextBeatMs(systemClock, awayRetryMs));
+    if (this.#failures >= failuresUntilAway)
+      return this.#scheduleInTurn(untilNextBeatMs(performance.now(), awayRetryMs));
     const backoffMs = Math.min(longestRetryMs, firstRetryMs * 2 ** this.#failures);
     this.#failures += 1;
     const delayMs = Math.max(backoffMs, this.#opensStream ? 0 : acceptorDelayMs);

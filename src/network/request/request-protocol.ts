@@ -1,7 +1,6 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { SerialQueue } from '../../system/serial-queue.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
@@ -75,11 +74,10 @@ export class RequestProtocol {
     try {
       const stream = await connection.newStream(this.#host.protocols[this.#service.name], { signal: timed.signal });
       const conversation = this.#converse(stream);
-      const answers = new SerialQueue();
       const close = (): void => stream.abort(new Error('no more requests'));
       return {
         ask: (request, decode) =>
-          this.#ask(peer, conversation, answers, request, decode).catch((error: unknown) => {
+          this.#ask(peer, conversation, request, decode).catch((error: unknown) => {
             close(); // a late answer would be taken for that of the next request
             throw error;
           }),
@@ -97,14 +95,13 @@ export class RequestProtocol {
   async #ask<Answer>(
     peer: MemberId,
     conversation: FrameConversation,
-    answers: SerialQueue,
     request: Uint8Array,
     decode: (answer: Uint8Array) => Answer,
   ): Promise<Answer> {
     using timed = timeout(null, answerTimeoutMs);
     try {
       conversation.send(request);
-      return decode(await answers.run(() => conversation.next(timed.signal)));
+      return decode(await conversation.next(timed.signal));
     } catch (error) {
       this.#reportInvalid(peer, error);
       throw new UnreachableError(`The member sent no answer: ${reasonOf(error)}.`);

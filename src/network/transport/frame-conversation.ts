@@ -18,7 +18,8 @@ export class FrameConversation {
   readonly #decoder: FrameDecoder;
   readonly #maxUnread: number;
   readonly #unread: Uint8Array[] = [];
-  #waiting: WaitingReader | null = null;
+  /** In the order of their calls to `next`. */
+  readonly #waiting = new Set<WaitingReader>();
   #ended: ProtocolError | StreamLostError | null = null;
   #onEnd: (() => void) | null = null;
 
@@ -41,30 +42,31 @@ export class FrameConversation {
     writeFrame(this.#stream, frame);
   }
 
-  /** Reads the next frame. Throws like `readFrame` in framing.ts. */
+  /** Reads the next frame. Concurrent calls get their frames in order. Throws like `readFrame` in framing.ts. */
   next(signal: AbortSignal): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
-      const abort = (): void => {
-        this.#waiting = null;
-        reject(new StreamLostError('no answer in time'));
+      const abort = (): void => reader.reject(new StreamLostError('no answer in time'));
+      const stopWaiting = (): void => {
+        signal.removeEventListener('abort', abort);
+        this.#waiting.delete(reader);
       };
-      const settled = (): void => signal.removeEventListener('abort', abort);
+      const reader: WaitingReader = {
+        resolve: (frame) => {
+          stopWaiting();
+          resolve(frame);
+        },
+        reject: (error) => {
+          stopWaiting();
+          reject(error);
+        },
+      };
       const unread = this.#unread.shift();
       if (unread !== undefined) resolve(unread);
       else if (this.#ended !== null) reject(this.#ended);
       else if (signal.aborted) abort();
       else {
         signal.addEventListener('abort', abort);
-        this.#waiting = {
-          resolve: (frame) => {
-            settled();
-            resolve(frame);
-          },
-          reject: (error) => {
-            settled();
-            reject(error);
-          },
-        };
+        this.#waiting.add(reader);
       }
     });
   }
@@ -89,10 +91,9 @@ export class FrameConversation {
   #take(frame: Uint8Array): void {
     if (this.#onEnd !== null || this.#unread.length >= this.#maxUnread)
       throw new ProtocolError('a frame came out of turn');
-    const waiting = this.#waiting;
-    this.#waiting = null;
-    if (waiting === null) this.#unread.push(frame);
-    else waiting.resolve(frame);
+    const [reader] = this.#waiting;
+    if (reader === undefined) this.#unread.push(frame);
+    else reader.resolve(frame);
   }
 
   #finished(): void {
@@ -108,8 +109,7 @@ export class FrameConversation {
   #end(error: ProtocolError | StreamLostError): void {
     if (this.#ended !== null) return;
     this.#ended = error;
-    this.#waiting?.reject(error);
-    this.#waiting = null;
+    for (const reader of this.#waiting) reader.reject(error);
     this.#onEnd?.();
   }
 }

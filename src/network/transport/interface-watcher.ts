@@ -1,7 +1,7 @@
 /** Network interfaces of this laptop, and their changes. Laptops move, sleep, and lose and regain adapters. */
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { systemClock, untilNextBeatMs } from '../../system/clock.ts';
+import { untilNextBeatMs } from '../shared/beat.ts';
 import { withLastKnownInterfaces } from './list-interfaces.ts';
 
 export interface InterfaceAddress {
@@ -108,7 +108,10 @@ export class InterfaceWatcher {
 
   #next(): NodeJS.Timeout {
     const isCalm = performance.now() - this.#changedAtMs >= calmAfterMs;
-    return setTimeout(() => this.#tick(), isCalm ? untilNextBeatMs(systemClock, calmWatchIntervalMs) : watchIntervalMs);
+    return setTimeout(
+      () => this.#tick(),
+      isCalm ? untilNextBeatMs(performance.now(), calmWatchIntervalMs) : watchIntervalMs,
+    );
   }
 
   #tick(): void {

@@ -3,7 +3,8 @@ import { ApiError, obstacles, type Obstacle } from '../../rpc/errors.ts';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
-import { untilNextBeatMs, type Clock, type Timer } from '../../system/clock.ts';
+import { untilNextBeatMs } from '../../network/shared/beat.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { Emitter } from '../../system/emitter.ts';
 
 /** Below this, the user is warned while there is still time to free up space. */
@@ -129,7 +130,7 @@ export class Disk {
     if (files === undefined || !this.#isRunning) return;
     if (files[0] !== undefined) return this.displaced.emit(displacedError(files[0], this.path));
     this.#placeTimer = this.#clock
-      .after(untilNextBeatMs(this.#clock, placeCheckMs), () => void this.#checkPlace())
+      .after(untilNextBeatMs(this.#clock.awakeMs(), placeCheckMs), () => void this.#checkPlace())
       .unref();
   }
 
