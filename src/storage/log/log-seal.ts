@@ -1,6 +1,7 @@
 import { crc32c } from '../files/crc32c.ts';
 import { writeFileDurably } from '../files/durable-file.ts';
 import { LogDamagedError, NewerFormatError } from '../errors.ts';
+import { closeOnFailure } from '../files/close-on-failure.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 
 /**
@@ -51,7 +52,8 @@ export class SealFile {
 
   static async open(path: string, found: LoadedSeal, files: FileLayer, onSealed?: OnSealed): Promise<SealFile> {
     const file = await files.open(path, 'write');
-    await file.sync(); // the last write of a killed process may not be on the disk yet
+    // The last write of a killed process may not be on the disk yet.
+    await closeOnFailure(file, () => file.sync());
     return new SealFile(file, found, onSealed);
   }
 

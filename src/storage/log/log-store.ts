@@ -3,6 +3,7 @@ import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.t
 import { DiskFullError, LogDamagedError } from '../errors.ts';
 import type { HardState, LogEntry, LogIndex } from '../../raft/types.ts';
 import { systemClock, type Clock } from '../../system/clock.ts';
+import { closeOnFailure } from '../files/close-on-failure.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { GroupCommit } from '../files/group-commit.ts';
@@ -125,9 +126,11 @@ class SegmentedLogStore implements LogStore {
     } else {
       writer = await reopen(last, writerOptions);
       // If the process was killed, a new segment's directory entry may not be durable yet.
-      await files.syncDirectory(directory);
+      await closeOnFailure(writer, () => files.syncDirectory(directory));
     }
-    const seal = await SealFile.open(sealPath(directory), found.seal, files, options.onSealed);
+    const seal = await closeOnFailure(writer, () =>
+      SealFile.open(sealPath(directory), found.seal, files, options.onSealed),
+    );
     const maintenance = new LogMaintenance(clock, directory, seal, files, options.sealAfterMs ?? 200);
     const store = new SegmentedLogStore(
       directory,
@@ -137,7 +140,7 @@ class SegmentedLogStore implements LogStore {
       options,
     );
     maintenance.markObsolete(found.obsolete);
-    await maintenance.deleteObsolete();
+    await closeOnFailure(store, () => maintenance.deleteObsolete());
     return store;
   }
 
@@ -301,10 +304,12 @@ class SegmentedLogStore implements LogStore {
 
 async function reopen(found: LoadedSegment, options: SegmentWriterOptions): Promise<SegmentWriter> {
   const file = await options.files.open(found.path, 'write');
-  if (found.isTorn) await file.truncate(found.end.end);
-  // Always sync: after the process was killed, its last frames may not be on the disk yet, and the core treats restored
-  // entries as durable.
-  await file.sync();
+  await closeOnFailure(file, async () => {
+    if (found.isTorn) await file.truncate(found.end.end);
+    // Always sync: after the process was killed, its last frames may not be on the disk yet, and the core treats
+    // restored entries as durable.
+    await file.sync();
+  });
   const length = found.isTorn ? found.end.end : found.length;
   return new SegmentWriter(found.path, file, found.header, found.end, length, options);
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { DiskFullError, isDiskFull, SnapshotDamagedError } from '../errors.ts';
+import { closeOnFailure } from '../files/close-on-failure.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 import type { Compression } from './compression.ts';
 import { readSnapshotData, scanSnapshotFile } from './snapshot-file.ts';
@@ -33,14 +34,11 @@ export async function openSink(
   }
   const offset = exists ? await validBytesOf(path, files) : 0;
   const file = await files.open(path, exists ? 'write' : 'create');
-  try {
+  await closeOnFailure(file, async () => {
     await file.truncate(offset);
     await file.sync();
     await files.syncDirectory(directory);
-  } catch (error) {
-    await file.close();
-    throw error;
-  }
+  });
   return new PartialFile(path, file, id, offset, files, compression, install);
 }
 
