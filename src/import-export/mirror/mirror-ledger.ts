@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { openOutbox } from '../../storage/edit-outbox.ts';
+import { closeOnFailure } from '../../storage/files/close-on-failure.ts';
 import type { EditOutbox } from '../../storage/types.ts';
 
 const mirrorSettings = z.object({
@@ -42,7 +43,8 @@ export class MirrorLedger {
 
   /** Creates the directory if necessary. Throws if the journal is damaged. */
   static async open(directory: string): Promise<MirrorLedger> {
-    return new MirrorLedger(await openOutbox(directory));
+    const journal = await openOutbox(directory);
+    return await closeOnFailure(journal, () => new MirrorLedger(journal));
   }
 
   private constructor(journal: EditOutbox) {

@@ -3,6 +3,7 @@ import type { DataDirectory } from '../../storage/data-directory.ts';
 import { OutboxDamagedError } from '../../storage/errors.ts';
 import { openLogStore } from '../../storage/log/log-store.ts';
 import { openOutbox, salvageOutbox } from '../../storage/edit-outbox.ts';
+import { closeOnFailure } from '../../storage/files/close-on-failure.ts';
 import { moveToArchive, unusedDamagedPath } from '../../storage/archive.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { LogContents, LogStore, EditOutbox, SnapshotStore, SpaceState } from '../../storage/types.ts';
@@ -87,22 +88,32 @@ export async function openCluster(
     onSpace: (space) => disk.logSpace(space),
     onSealed: record && ((counter) => record.sealed(counter)),
   });
-  try {
+  return await closeOnFailure(store, async () => {
     const state = await restoreNewest(clock, snapshots, restored.base);
     const purgeRecord = await PurgeRecord.open(directory, state.notes);
     const { outbox, keptIn, unsent } = await openOutboxAnyway(directory, disk, record?.file.restored);
-    const setAside: SetAsideFiles[] = keptIn === null ? [] : [{ what: 'outbox', keptIn }];
-    if (snapshots.damaged.length > 0) {
-      const damaged = snapshots.damaged.map(({ file }) => file);
-      setAside.push({ what: 'snapshot', keptIn: await moveAside(directory, damaged) });
-    }
-    const appliedFile = new AppliedFile(directory.outboxPath, files);
-    const log = withAppliedMarks(restored, outbox.entries(), await appliedFile.read());
-    return { store, log, snapshots: snapshots.store, state, outbox, appliedFile, purgeRecord, disk, unsent, setAside };
-  } catch (error) {
-    await store.close();
-    throw error;
-  }
+    return await closeOnFailure(outbox, async () => {
+      const setAside: SetAsideFiles[] = keptIn === null ? [] : [{ what: 'outbox', keptIn }];
+      if (snapshots.damaged.length > 0) {
+        const damaged = snapshots.damaged.map(({ file }) => file);
+        setAside.push({ what: 'snapshot', keptIn: await moveAside(directory, damaged) });
+      }
+      const appliedFile = new AppliedFile(directory.outboxPath, files);
+      const log = withAppliedMarks(restored, outbox.entries(), await appliedFile.read());
+      return {
+        store,
+        log,
+        snapshots: snapshots.store,
+        state,
+        outbox,
+        appliedFile,
+        purgeRecord,
+        disk,
+        unsent,
+        setAside,
+      };
+    });
+  });
 }
 
 /**
