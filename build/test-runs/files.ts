@@ -67,12 +67,20 @@ export const slowUnitPaths = [
 export const thoroughUnitPaths = ['test/bench/bench', 'test/sync/routing/years'];
 /** Needs Firefox and WebKit, whose installation takes longer than the test. */
 export const otherBrowsersFile = 'test/desktop/visitors/visitor-browsers.test.ts';
-/** CI covers storage problems and network diagnosis without a window. Development mode is not part of the product. */
+/**
+ * CI has no time for these. It covers storage problems, network diagnosis, the lab's lessons and the demo without a window.
+ * Development mode is not part of the product.
+ */
 export const thoroughDesktopFiles = [
   otherBrowsersFile,
   'test/desktop/shell/development-mode.test.ts',
   'test/desktop/group/network-page.test.ts',
   'test/desktop/shell/storage-problems.test.ts',
+  'test/desktop/lab/demo.test.ts',
+  'test/desktop/lab/lab-page-phone.test.ts',
+  'test/desktop/lab/live-view.test.ts',
+  'test/desktop/lab/practice.test.ts',
+  'test/desktop/notes/long-lists.test.ts',
 ];
 export const updatesFolder = 'test/compatibility/updates/';
 export const quickDesktopFiles = ['test/desktop/editor/editor.test.ts', 'test/desktop/group/writing-together.test.ts'];
