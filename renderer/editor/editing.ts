@@ -73,8 +73,9 @@ const textFieldKeys: readonly KeyBinding[] = [
     ...(shift && { shift: adapted(shift) }),
   })),
   { key: 'Escape', run: simplifySelection },
-  { key: 'Mod-z', run: undoOnce, shift: redoOnce, preventDefault: true },
-  { win: 'Ctrl-y', linux: 'Ctrl-y', run: redoOnce, preventDefault: true },
+  // These also work on the find bar's buttons, where they would otherwise undo the typing in its fields.
+  { key: 'Mod-z', run: undoOnce, shift: redoOnce, scope: 'editor search-button', preventDefault: true },
+  { win: 'Ctrl-y', linux: 'Ctrl-y', run: redoOnce, scope: 'editor search-button', preventDefault: true },
 ];
 
 /** Transaction filters run in reverse order. */

@@ -61,9 +61,10 @@
     const { target, key, shiftKey, isComposing } = event;
     if (isComposing) return;
     const field = key === 'Enter' && target instanceof HTMLInputElement ? target.name : null;
+    const scopes = target instanceof HTMLButtonElement ? ['search-panel', 'search-button'] : ['search-panel'];
     if (field === 'replace') hint = replaceNext(view);
     else if (field !== null) (shiftKey ? findPrevious : findNext)(view);
-    else if (!runScopeHandlers(view, event, 'search-panel')) return;
+    else if (!scopes.some((scope) => runScopeHandlers(view, event, scope))) return;
     event.preventDefault();
   }
 </script>

@@ -207,6 +207,19 @@ describe('keys, clicks and input methods in a window', () => {
     await expectAccessible(app, 'replace');
   });
 
+  it('Undo reverts Replace all while its button has the focus', async () => {
+    await editor.open('tea and tea');
+    await editor.press('Mod-f');
+    await editor.press('"tea"');
+    await app.get('find-count').getByText('1 of 2').waitFor();
+    await app.page.getByRole('button', { name: 'Replace…' }).click();
+    await editor.press('"milk"');
+    await app.page.getByRole('button', { name: 'Replace all' }).click();
+    await app.untilText('milk and milk');
+    await editor.press('Mod-z');
+    await app.untilText('tea and tea');
+  });
+
   it('Replace says why it leaves a match that would reveal a remark', async () => {
     await editor.open('Ask %%not Bo%% now');
     await editor.press('Mod-f');
