@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setImmediate as nextRealTurn } from 'node:timers/promises';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, assert, expect, it } from 'vitest';
 import { attachmentMarkdown, fileMarkdown } from '../../src/api/attachments/attachments.ts';
 import { png } from '../support/members/images.ts';
 import type { Laptop } from './support/laptop.ts';
@@ -15,7 +15,8 @@ afterEach(() => office.close());
 
 async function openOffice(mbit: number, laptops = 2): Promise<void> {
   office = await Office.open({ laptops, network: SharedWifi, endpoint: WifiEndpoint });
-  wifi = office.network as SharedWifi;
+  assert(office.network instanceof SharedWifi);
+  wifi = office.network;
   wifi.mbit = mbit;
   ana = office.laptops[0]!;
   bo = office.laptops[1]!;

@@ -36,11 +36,11 @@ export function passageAfter(passage: DraftPassage, transaction: Transaction): D
   if (moved !== null) return moved;
 
   let removed = passage;
-  let isReplaced = false;
+  let insertedLength = 0;
   changes.iterChangedRanges((from, to, fromB, toB) => {
     if (from <= passage.from && passage.to <= to) {
       removed = { from, to };
-      isReplaced = fromB < toB;
+      insertedLength = toB - fromB;
     }
   });
   const deleted = {
@@ -50,7 +50,7 @@ export function passageAfter(passage: DraftPassage, transaction: Transaction): D
   };
   const length = removed.to - removed.from;
   // Whatever replaces more than the passage's own lines is not a new wording of it.
-  const isSwept = isReplaced && length > joined(lines).length + 1;
+  const isSwept = insertedLength > 0 && length > joined(lines).length + 1;
   if (mapped.from < mapped.to && !isSwept) return mapped;
   const cut = { lines, deleted, length };
   return findWritten(deleted, transaction, length) ?? { from: mapped.from, to: mapped.from, cut };

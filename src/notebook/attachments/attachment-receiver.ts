@@ -22,7 +22,7 @@ export class AttachmentReceiver {
   readonly #window = new RequestWindow();
   readonly #turns = new SerialQueue();
   /** Resolves when the next open request has left the window. */
-  #roomMade = Promise.withResolvers<void>();
+  #roomMade = Promise.withResolvers<undefined>();
   #pausedMs = 0;
 
   constructor(clock: Clock, store: DownloadStore, stream: RequestStream) {
@@ -99,7 +99,7 @@ export class AttachmentReceiver {
       this.#window.measure(request, this.#clock.awakeMs());
     } finally {
       this.#window.close(request);
-      this.#roomMade.resolve();
+      this.#roomMade.resolve(undefined);
       this.#roomMade = Promise.withResolvers();
     }
     if (download.isSaveDue) await download.save();

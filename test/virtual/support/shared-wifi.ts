@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
 import type { NetworkOptions, PeerFrame } from '../../../src/network/types.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
@@ -46,7 +47,8 @@ export class WifiEndpoint extends FullEndpoint {
 
   constructor(network: MemoryNetwork, name: string, clock: ProcessClock, options: NetworkOptions) {
     super(network, name, clock, options);
-    this.#wifi = network as SharedWifi;
+    assert(network instanceof SharedWifi);
+    this.#wifi = network;
   }
 
   protected override carryRequest(request: Uint8Array): Promise<void> {
