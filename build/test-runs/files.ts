@@ -68,8 +68,8 @@ export const thoroughUnitPaths = ['test/bench/bench', 'test/sync/routing/years']
 /** Needs Firefox and WebKit, whose installation takes longer than the test. */
 export const otherBrowsersFile = 'test/desktop/visitors/visitor-browsers.test.ts';
 /**
- * CI has no time for these. It covers storage problems, network diagnosis, the lab's lessons and the demo without a window.
- * Development mode is not part of the product.
+ * These would exceed CI's time limit. Its headless tests cover storage problems, network diagnosis, the lab's lessons and
+ * the demo. Development mode is not part of the product.
  */
 export const thoroughDesktopFiles = [
   otherBrowsersFile,
