@@ -6,6 +6,7 @@ import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { Random } from '../../../notes/support/random.ts';
 import { level4Stories } from './level-4-stories.ts';
 import { level8Stories } from './level-8-stories.ts';
+import { level9Stories } from './level-9-stories.ts';
 import { noteId, type LogAuthor } from './log-author.ts';
 import { randomDays } from './random-days.ts';
 
@@ -25,6 +26,7 @@ export const stories: Readonly<Record<string, (log: LogAuthor) => void>> = {
   'long-histories': longHistories,
   ...level4Stories,
   ...level8Stories,
+  ...level9Stories,
 };
 
 const note = noteId(1);
