@@ -62,6 +62,22 @@ it('a suggested space or comma does not cut a word that has grown since', () => 
   expect(accepted(`I ${suggested('don', 'don,')}'t go`)).toBe("I don't, go");
 });
 
+it.each([
+  ['oak \n\nRest', 'oak  zinc umbra\n\nRest', 'oak moss\n\nRest', 'oak moss zinc umbra\n\nRest'],
+  ['tea cups', 'tea  or mint cups today', 'tea pots cups', 'tea pots  or mint cups today'],
+])('a phrase that turns %j into %j stays in one piece if the passage becomes %j', (before, after, passage, wanted) => {
+  expect(accepted(suggested(before, after, passage))).toBe(wanted);
+});
+
+it.each([
+  ['tea cups', 'tea(green) or mint cups', 'tea(green) cups', 'tea(green) or mint cups'],
+  ['Ana comes', 'Ana(lead) never comes', 'Ana left. Bo comes', 'Ana left(lead). Bo never comes'],
+  ['的书', '我的朋友的书', '我的书', '我的朋友的书'],
+  ['**Ana** comes', '**Ana Lee** and **Bo** comes', 'Ana comes', 'Ana Lee and **Bo** comes'],
+])('the parts that turn %j into %j apply separately if the passage becomes %j', (before, after, passage, wanted) => {
+  expect(accepted(suggested(before, after, passage))).toBe(wanted);
+});
+
 it('a suggested item gets one bullet if the item above has been emptied', () => {
   expect(accepted(`- ${suggested('Tea', 'Tea\n- Milk', '')}`)).toBe('- Milk');
 });
