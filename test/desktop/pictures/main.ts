@@ -75,7 +75,7 @@ async function showFirstScreen(ana: DesktopApp): Promise<void> {
   await ana.get('create-laptop-name').fill('Ana');
   await ana.unfold('start-group');
   await ana.get('create-cluster-name').fill('Field team');
-  await takeGuidePictures(ana, 'start', 570);
+  await takeGuidePictures(ana, 'start', 610);
 }
 
 async function showNote({ ana, bo, chen }: Team): Promise<void> {
