@@ -70,7 +70,11 @@ export async function mergeLocalWork(
   }
   // The vouching is only in memory.
   for (const note of changed) if (documents.isWaiting(note)) await documents.flush(note, limit);
-  for (const command of applicable) if (await repeat(command, cluster, limit)) changed.add(command.note);
+  for (const command of applicable) {
+    // Someone else may have changed the note in the meantime, but its own draft does not dispute a deletion.
+    const stillApplies = (command.type === 'delete' && changed.has(command.note)) || isUndisputed(command, notes);
+    if (stillApplies && (await repeat(command, cluster, limit))) changed.add(command.note);
+  }
   return { settled, merged: changed.size };
 }
 

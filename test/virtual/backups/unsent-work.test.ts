@@ -1,5 +1,5 @@
 /** Ana works on a train, is backed up, and loses her laptop. She joins the group again on a new one. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { Laptop } from '../support/laptop.ts';
 import { BackupOffice } from './support.ts';
 
@@ -36,12 +36,13 @@ async function loseOnTrain(work: () => Promise<unknown> = write): Promise<void> 
   o.ana.cutPower();
 }
 
-async function restore(vouch?: boolean) {
+async function restore(vouch?: boolean, prepare?: (fresh: Laptop) => void) {
   const bo = o.office.laptops[1]!;
   const fresh = await o.newLaptop();
   await arrange('BCDEF');
   await o.call('joinByInvite', { link: (await o.call('createInvite', {}, bo)).link }, fresh);
   const path = await o.proposedOn(fresh);
+  prepare?.(fresh);
   const again = async () => {
     const result = await o.call('backup.recover', { path, vouch }, fresh);
     await o.pass(30_000);
@@ -128,6 +129,26 @@ describe('her unsent work', () => {
     await o.call('bin.restore', { note: deleted }, bo);
     await again();
     expect(await listed()).toEqual(expect.arrayContaining(['Minutes', 'Edited', 'Deleted']));
+  });
+
+  it('leaves out a deletion if someone writes in that note during the restore', async () => {
+    const { bo } = await setUp();
+    const note = await o.office.createNote('a', 'Edited');
+    await loseOnTrain(async () => {
+      await write();
+      await o.call('notes.delete', { note });
+    });
+    const { text } = await restore(true, (fresh) => {
+      const { noteSync } = fresh.member.lifecycle.requireCluster().parts;
+      const bring = noteSync.bring.bind(noteSync);
+      vi.spyOn(noteSync, 'bring').mockImplementationOnce(async (...args) => {
+        await bo.call('notes.append', { note, text: 'more', committed: true });
+        await fresh.call('notes.read', { note });
+        return bring(...args);
+      });
+    });
+    expect(text).toBe(written);
+    expect((await o.call('bin.list', {}, bo)).notes).toEqual([]);
   });
 
   it.each([true, false])('brings back a file, if its link had reached Bo: %s', async (committed) => {
