@@ -308,3 +308,11 @@ it.each([
     expect(commonText(logged, draft, isKnown ? [name] : [])).toBeNull();
   },
 );
+
+it('two laptops give the same IDs to a conflict about a line that both sides joined, and one split again', () => {
+  const base = committed('- [ ] 买两箱牛奶\n- [ ] 给码头打电话');
+  const join = '奶{\n- [ ] >，}';
+  // Merging also compares the lines with those that another laptop gets.
+  const note = merged(edited(base, 'Ana', [join]), edited(base, 'Bo', [join, '，{>\n- [ ] }']));
+  expect(note.text.toString()).toContain(boHeading);
+});

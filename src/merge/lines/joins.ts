@@ -8,7 +8,7 @@
  *     taken them from the holder    stay in the line
  */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
-import type { StampedLine } from '../../notes/stamps/lines.ts';
+import { derivedId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import { quoteVersion } from '../../text/second-version.ts';
 import { textOfLines } from '../passages/merge-passage.ts';
@@ -193,7 +193,9 @@ function isDroppedBy(side: Side, place: LinePlace): boolean {
 
 function addVersion(place: LinePlace, line: StampedLine, { stamp, sign }: Context): void {
   const texts = line.edit === null ? [line.text] : quoteVersion([line.text], sign(line.edit), 1);
-  const added = texts.map((text, i) => ({ ...line, id: firstAddedId(line) + i, text, stamp }));
+  // If an earlier rule has rewritten the line, its stamp depends on who merges.
+  const firstId = line.stamp === stamp ? derivedId(line.id, line.text) : firstAddedId(line);
+  const added = texts.map((text, i) => ({ ...line, id: firstId + i, text, stamp }));
   place.result = [...place.result.map((each) => ({ ...each, stamp })), ...added];
   place.finding = 'two-versions';
 }
