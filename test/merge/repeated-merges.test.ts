@@ -2,7 +2,7 @@ import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { commonText } from '../../src/merge/common-text.ts';
 import { vectorAfter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { stampedLinesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';
 import { keepVersion, conflictAt } from '../../src/text/second-version.ts';
 import { boHeading, changesOf, committed, editBy, edited, log, merge } from './apart.ts';
@@ -96,6 +96,18 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
       expect(formatConflicts(merged(typed(states.at(-3)!, 'Ana', ['{Go>Run}'], writer), states.at(-1)!))).toBe(
         'Run. Bring tea and milk',
       );
+  });
+
+  it('even if it is in front of other new words, and the log has that line under the stamp of a merge', () => {
+    const states = keystrokes(committed('Buy\n- '), 'Bo', ['- {>jam}', '- {> }jam', '- {>milk} jam']);
+    const shared = states.find(({ text }) => text.toString() === 'Buy\n- m jam')!;
+    const { edit } = stampedLinesOf(shared).at(-1)!;
+    const rewritten = ['jam{>s}', 'jam{s>}'].reduce(
+      (note, change) => applyStep(note, changesOf(note, change), nextStamp(note.vector, 'merger'), edit!),
+      shared,
+    );
+    // The log keeps no earlier texts.
+    expect(formatConflicts(merged({ ...rewritten, earlier: [] }, states.at(-1)!))).toBe('Buy\n- milk jam');
   });
 
   it('but a separately typed word by the same author is not mistaken for a half-typed one', () => {

@@ -8,6 +8,9 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import { isMechanical, sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../notes/stamps/merge.ts';
 import { stampedLinesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { commonTextEnds } from '../../notes/text/common-ends.ts';
+import type { Splice } from '../../notes/text/splices.ts';
+import { wouldJoinWords } from '../../text/tokens.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 import { isPasted } from './origins.ts';
@@ -170,11 +173,14 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
     return first === null ? { base: null, baseUncertainty: noUncertainty, linkUpdate: null } : certainBase(first);
   }
   const stepAfter = histories.commonStepAfter(base);
+  const typedOnBy = sides.find((side) => continuesTyping(lines[side], stepAfter)) ?? null;
+  const halfTyped = typedOnBy === null ? null : halfTypedLine(base, lines[typedOnBy], lines[otherSide(typedOnBy)]);
+  if (halfTyped !== null) return certainBase(halfTyped);
   return {
     base: base.text,
     baseUncertainty: {
       isOutdated: stepAfter !== undefined,
-      typedOnBy: sides.find((side) => continuesTyping(lines[side], stepAfter)) ?? null,
+      typedOnBy,
       unanswered: unanswered && {
         side: unanswered.side,
         text: unanswered.line.text,
@@ -222,6 +228,25 @@ function firstText([a, b]: Lines): StampedLine | null {
 /** Returns true if the writer of a step has changed the line again. A draft does not keep the text between two keystrokes. */
 function continuesTyping(line: StampedLine | null, step: Stamp | undefined): boolean {
   return step !== undefined && !isLogWriter(step.writer) && line?.stamp.writer === step.writer;
+}
+
+/**
+ * Returns `other` if it has a word that the typist has since finished in `own`. A merge may have given it a stamp that
+ * they have not seen. Any larger difference could include words that someone has deleted.
+ */
+function halfTypedLine(base: StampedLine, own: StampedLine | null, other: StampedLine | null): StampedLine | null {
+  if (!own?.edit || !other?.edit || other.edit.atMs > own.edit.atMs) return null;
+  const isSamePerson = own.edit.editor === other.edit.editor && own.edit.visitor === other.edit.visitor;
+  const rest = insertionBetween(other, own);
+  if (!isSamePerson || rest === null || insertionBetween(base, other) === null) return null;
+  return /^\p{L}+$/u.test(rest.insert) && wouldJoinWords(other.text.slice(0, rest.from), rest.insert) ? other : null;
+}
+
+/** Returns the single insertion that turns the first text into the second, if there is one. */
+function insertionBetween(earlier: StampedLine, later: StampedLine): Splice | null {
+  const { start, end } = commonTextEnds(earlier.text, later.text);
+  const insert = later.text.slice(start, later.text.length - end);
+  return start + end === earlier.text.length ? { from: start, to: start, insert } : null;
 }
 
 /** The parts of a line that a link update can change: a `[[link]]`'s title, or a Markdown link's address. */
