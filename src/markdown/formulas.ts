@@ -5,9 +5,9 @@ export const longestFormula = 10_000;
 const deepestBraces = 50;
 /**
  * Matches macro definitions, which we reject because macros that call each other can expand 500 characters into
- * megabytes. KaTeX's `\bra@ket` and `\tag@literal` also define macros.
+ * megabytes. KaTeX's `\tag@literal` also defines one.
  */
-const definesMacro = /\\([gex]?def|(future)?let|(new|renew|provide)command)(?![a-zA-Z])|\\(bra|tag|df)@/;
+const definesMacro = /\\([gex]?def|(future)?let|(new|renew|provide)command)(?![a-zA-Z])|\\(tag|df)@/;
 
 /** KaTeX infers a macro's arity from the arguments it uses, so the macro has to mention the one it discards. */
 const withoutArgument = '\\@firstoftwo{}{#1}';
@@ -30,6 +30,22 @@ const commands = {
   '\\euro': '\\text{\u20ac}',
 };
 
+/**
+ * Replacements for the brackets of the physics package. KaTeX's own starred forms repeat their argument, so each level of
+ * nesting would double the work.
+ */
+const brackets = {
+  '\\@fitted': '{\\left#1{#3}\\right#2}',
+  '\\@unfitted': '{#1{#3}#2}',
+  '\\@brackets': '\\@ifstar{\\@unfitted#1#2}{\\@fitted#1#2}',
+  '\\absolutevalue': '\\@brackets\\lvert\\rvert',
+  '\\norm': '\\@brackets\\lVert\\rVert',
+  '\\pqty': '\\@brackets\\lparen\\rparen',
+  '\\bqty': '\\@brackets\\lbrack\\rbrack',
+  '\\Bqty': '\\@brackets\\lbrace\\rbrace',
+  '\\vqty': '\\@brackets\\lvert\\rvert',
+};
+
 /** Rewrites a formula for KaTeX. Returns null if rendering it could take too long. */
 export function prepareTex(tex: string): string | null {
   if (tex.length >= longestFormula || definesMacro.test(tex) || nestsTooDeeply(tex)) return null;
@@ -47,7 +63,7 @@ export function katexOptions(displayMode: boolean) {
     // Many common commands are macros: a single `\implies` takes eight expansions.
     maxExpand: 3 * longestFormula,
     maxSize: 20,
-    macros: { ...commands },
+    macros: { ...commands, ...brackets },
   };
 }
 

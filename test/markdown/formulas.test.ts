@@ -25,7 +25,16 @@ describe('a formula', () => {
     expect(drawnText(formula)).toBe(text);
   });
 
-  it.each([tex`\def\a{\a\a}\a`, tex`\bra@ket{}{||}{}{}{|}`, '{'.repeat(51)])(
+  it.each(['abs', 'absolutevalue', 'norm', 'pqty', 'bqty', 'Bqty', 'vqty'])(
+    'renders the argument of a nested \\%s only once, with or without a star',
+    (command) => {
+      for (const star of ['', '*']) {
+        expect(drawnText(`\\${command}${star}{`.repeat(3) + 'x}}}')).toMatch(/^[^x]{3}x[^x]{3}$/);
+      }
+    },
+  );
+
+  it.each([tex`\def\a{\a\a}\a`, tex`\tag@literal{x}`, '{'.repeat(51)])(
     'is not rendered if rendering might not terminate: %s',
     (formula) => {
       expect(prepareTex(formula)).toBeNull();
