@@ -5,9 +5,9 @@ export const longestFormula = 10_000;
 const deepestBraces = 50;
 /**
  * Matches macro definitions, which we reject because macros that call each other can expand 500 characters into
- * megabytes. KaTeX's `\tag@literal` also defines one.
+ * megabytes. `\expandafter` and the internal commands, whose names contain `@`, can be combined into one.
  */
-const definesMacro = /\\([gex]?def|(future)?let|(new|renew|provide)command)(?![a-zA-Z])|\\(tag|df)@/;
+const definesMacro = /\\([gex]?def|(future)?let|(new|renew|provide)command|expandafter)(?![a-zA-Z])|\\[a-zA-Z]*@[a-z]/;
 
 /** KaTeX infers a macro's arity from the arguments it uses, so the macro has to mention the one it discards. */
 const withoutArgument = '\\@firstoftwo{}{#1}';
@@ -31,25 +31,33 @@ const commands = {
 };
 
 /**
- * Replacements for the brackets of the physics package. KaTeX's own starred forms repeat their argument, so each level of
- * nesting would double the work.
+ * Replacements for the brackets of the physics package. KaTeX's own starred forms repeat their argument, so each level
+ * of nesting would double the work.
  */
 const brackets = {
   '\\@fitted': '{\\left#1{#3}\\right#2}',
   '\\@unfitted': '{#1{#3}#2}',
-  '\\@brackets': '\\@ifstar{\\@unfitted#1#2}{\\@fitted#1#2}',
-  '\\absolutevalue': '\\@brackets\\lvert\\rvert',
-  '\\norm': '\\@brackets\\lVert\\rVert',
-  '\\pqty': '\\@brackets\\lparen\\rparen',
-  '\\bqty': '\\@brackets\\lbrack\\rbrack',
-  '\\Bqty': '\\@brackets\\lbrace\\rbrace',
-  '\\vqty': '\\@brackets\\lvert\\rvert',
+  '\\@sized': '{#3#1{#4}#3#2}',
+  '\\absolutevalue': bracketsOf('\\lvert\\rvert'),
+  '\\norm': bracketsOf('\\lVert\\rVert'),
+  '\\pqty': bracketsOf('\\lparen\\rparen'),
+  '\\bqty': bracketsOf('\\lbrack\\rbrack'),
+  '\\Bqty': bracketsOf('\\lbrace\\rbrace'),
+  '\\vqty': bracketsOf('\\lvert\\rvert'),
 };
+
+/** Returns a macro whose brackets fit its argument, unless a size or a star comes first. */
+function bracketsOf(pair: string): string {
+  return ['\\big', '\\Big', '\\bigg', '\\Bigg'].reduce(
+    (otherwise, size) => `\\@ifnextchar${size}{\\@sized${pair}}{${otherwise}}`,
+    `\\@ifstar{\\@unfitted${pair}}{\\@fitted${pair}}`,
+  );
+}
 
 /** Rewrites a formula for KaTeX. Returns null if rendering it could take too long. */
 export function prepareTex(tex: string): string | null {
   if (tex.length >= longestFormula || definesMacro.test(tex) || nestsTooDeeply(tex)) return null;
-  return withBracedScripts(withNamedReferences(withKnownEnvironments(tex)));
+  return withBracedScripts(withNamedReferences(withKnownEnvironments(withSeparateBars(tex))));
 }
 
 /** Returns fresh options for each formula, because KaTeX stores the formula's `\tag` in `macros`. */
@@ -85,6 +93,11 @@ function withKnownEnvironments(tex: string): string {
     .replace(/\\(begin|end)\{split\}/g, '\\$1{aligned}')
     .replace(/\\(begin|end)\{flalign\*?\}/g, '\\$1{align*}')
     .replace(/\\(begin|end)\{(?:multline\*?|displaymath|math)\}/g, '\\$1{gathered}');
+}
+
+/** KaTeX would read the first two bars of `\Set{x | |x| < 1}` as one double bar. */
+function withSeparateBars(tex: string): string {
+  return tex.replace(/(\\Set\s*\{[^|]*\|)\s+(?=\|)/g, '$1{}');
 }
 
 /** MathJax accepts `e^\sqrt{x}`, but KaTeX requires `e^{\sqrt{x}}`. */

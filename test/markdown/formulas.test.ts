@@ -21,23 +21,28 @@ describe('a formula', () => {
     [tex`\begin{eqnarray}a&=&b\end{eqnarray}`, 'a=b'],
     [tex`\begin{multline*}a\\+b\end{multline*}`, 'a+b'],
     [tex`e^\sqrt{x}`, 'ex'],
+    [tex`\Set{x | |x| = 1}`, '{x∣∣x∣=1}'],
+    [tex`\begin{CD}A\\@|\\B@.\end{CD}`, 'AB'],
   ])('can be written for MathJax: %s', (formula, text) => {
     expect(drawnText(formula)).toBe(text);
   });
 
   it.each(['abs', 'absolutevalue', 'norm', 'pqty', 'bqty', 'Bqty', 'vqty'])(
-    'renders the argument of a nested \\%s only once, with or without a star',
+    'renders the argument of a nested \\%s only once, in every size',
     (command) => {
-      for (const star of ['', '*']) {
-        expect(drawnText(`\\${command}${star}{`.repeat(3) + 'x}}}')).toMatch(/^[^x]{3}x[^x]{3}$/);
+      for (const size of ['', '*', '\\Big']) {
+        expect(drawnText(`\\${command}${size}{`.repeat(3) + 'x}}}')).toMatch(/^[^a-z]*x[^a-z]*$/);
       }
     },
   );
 
-  it.each([tex`\def\a{\a\a}\a`, tex`\tag@literal{x}`, '{'.repeat(51)])(
-    'is not rendered if rendering might not terminate: %s',
-    (formula) => {
-      expect(prepareTex(formula)).toBeNull();
-    },
-  );
+  it.each([
+    tex`\def\a{\a\a}\a`,
+    tex`\tag@literal{x}`,
+    tex`\@sized()xy`,
+    tex`\expandafter\TextOrMath\nonumber`,
+    '{'.repeat(51),
+  ])('is not rendered if rendering might not terminate: %s', (formula) => {
+    expect(prepareTex(formula)).toBeNull();
+  });
 });
