@@ -63,8 +63,6 @@ await runScript(async () => {
     RAFTPAD_AS_MAC: String(asMac),
   };
   if (passedOn.includes('--pictures')) {
-    if (process.platform === 'linux' && ((await output('fc-list', [':lang=zh-cn'])) ?? '').trim() === '')
-      throw new ScriptError('The pictures need fontconfig and a Chinese font, such as fonts-noto-cjk.');
     const [program, ...args] = await isolated([process.execPath, 'test/desktop/pictures/main.ts']);
     return run(program, args, { env: environment });
   }

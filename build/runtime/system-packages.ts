@@ -1,4 +1,4 @@
-/** Finds missing system libraries and programs on Linux, and the Debian or Ubuntu packages that contain them. */
+/** Finds missing system libraries, programs and fonts on Linux, and the Debian or Ubuntu packages that contain them. */
 import { access } from 'node:fs/promises';
 import { constants } from 'node:fs';
 import path from 'node:path';
@@ -6,8 +6,8 @@ import { output, run, ScriptError } from '../project.ts';
 
 /**
  * What the packages are needed for. A window needs libraries, LAN tests need network tools, and desktop tests need
- * both, plus a virtual display and sometimes a browser. Release tests also need tools to build packages and run them on
- * other systems. Testing the installed package needs its dependencies and an X11 or Wayland desktop.
+ * both, plus a virtual display, a Chinese font and sometimes a browser. Release tests also need tools to build packages
+ * and run them on other systems. Testing the installed package needs its dependencies and an X11 or Wayland desktop.
  */
 export type PackagePurpose = 'window' | 'tests' | 'lan' | 'release' | 'browser' | 'other-browsers' | 'x11' | 'wayland';
 
@@ -57,6 +57,7 @@ const packagesOfProgram: Readonly<Record<string, readonly string[]>> = {
   Xvfb: ['xvfb'],
   'xvfb-run': ['xvfb'],
   xauth: ['xauth'],
+  'fc-list': ['fontconfig'],
   ip: ['iproute2'],
   unshare: ['util-linux'],
   nsenter: ['util-linux'],
@@ -73,7 +74,7 @@ const packagesOfProgram: Readonly<Record<string, readonly string[]>> = {
   'wl-copy': ['wl-clipboard'],
 };
 const sessionPrograms = ['dbus-run-session', 'update-desktop-database', 'gio', 'xdg-open'];
-const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', 'nft'];
+const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', 'nft', 'fc-list'];
 const programsFor: Readonly<Record<PackagePurpose, readonly string[]>> = {
   window: [],
   tests: testPrograms,
@@ -88,6 +89,8 @@ const programsFor: Readonly<Record<PackagePurpose, readonly string[]>> = {
 export interface MissingDependencies {
   readonly libraries: readonly string[];
   readonly programs: readonly string[];
+  /** Debian's package names. */
+  readonly fonts: readonly string[];
 }
 
 /**
@@ -98,8 +101,8 @@ export interface MissingDependencies {
 export async function ensureSystemPackages(electron: string | null, need: PackagePurpose): Promise<void> {
   if (process.platform !== 'linux') return;
   const missing = await findMissing(electron, need);
-  if (missing.libraries.length + missing.programs.length === 0) return;
-  const what = `Missing on this system: ${[...missing.libraries, ...missing.programs].join(', ')}.`;
+  if (namesOf(missing).length === 0) return;
+  const what = `Missing on this system: ${namesOf(missing).join(', ')}.`;
   if (!(await isProgram('apt-get'))) {
     throw new ScriptError(`${what}\nInstall them with the package manager of your system and start again.`);
   }
@@ -113,10 +116,12 @@ export async function ensureSystemPackages(electron: string | null, need: Packag
   if (!root) throw new ScriptError(`${what} Install them with\n\n  sudo ${line}\n\nand start again.`);
   console.log(`> ${line}`);
   await apt(line.split(' ').slice(1));
-  const still = await findMissing(electron, need);
-  if (still.libraries.length + still.programs.length > 0) {
-    throw new ScriptError(`Still missing after installing: ${[...still.libraries, ...still.programs].join(', ')}.`);
-  }
+  const still = namesOf(await findMissing(electron, need));
+  if (still.length > 0) throw new ScriptError(`Still missing after installing: ${still.join(', ')}.`);
+}
+
+function namesOf({ libraries, programs, fonts }: MissingDependencies): string[] {
+  return [...libraries, ...programs, ...fonts];
 }
 
 /** Returns the packages to install, under the names that this OS release uses. */
@@ -124,7 +129,7 @@ export async function choosePackages(
   missing: MissingDependencies,
   isKnown: (name: string) => Promise<boolean>,
 ): Promise<string[]> {
-  const chosen = new Set<string>();
+  const chosen = new Set(missing.fonts);
   const choices = [
     ...missing.libraries.map((library) => packagesByLibrary[library] ?? []),
     ...missing.programs.map((program) => packagesOfProgram[program] ?? [program]),
@@ -146,7 +151,14 @@ async function findMissing(electron: string | null, need: PackagePurpose): Promi
   const programs: string[] = [];
   for (const program of programsFor[need]) if (!(await isProgram(program))) programs.push(program);
   const unlisted = need === 'x11' || need === 'wayland' ? Object.keys(packagesByLibrary) : loadedLater;
-  return { libraries: electron === null ? [] : await findMissingLibraries(electron, unlisted), programs };
+  const libraries = electron === null ? [] : await findMissingLibraries(electron, unlisted);
+  return { libraries, programs, fonts: need === 'tests' ? await findMissingFonts() : [] };
+}
+
+/** Without a Chinese font, the layout checks would measure boxes, and the pictures would show them. */
+async function findMissingFonts(): Promise<string[]> {
+  const chinese = (await output('fc-list', [':lang=zh-cn'])) ?? '';
+  return chinese.trim() === '' ? ['fonts-noto-cjk'] : [];
 }
 
 /** @param unlisted required libraries that `ldd` may not list */

@@ -24,18 +24,28 @@ describe('missing system libraries', () => {
 
   it('map to the right package names on Debian 12', async () => {
     const debian12 = release('libgtk-3-0', 'libnss3', 'libasound2');
-    const missing = { libraries: missingLibraries(ldd), programs: [] };
+    const missing = { libraries: missingLibraries(ldd), programs: [], fonts: [] };
     expect(await choosePackages(missing, debian12)).toEqual(['libasound2', 'libgtk-3-0', 'libnss3']);
   });
 
   it('map to the right package names on Ubuntu 24.04', async () => {
     const ubuntu2404 = release('libgtk-3-0t64', 'libnss3', 'libasound2t64');
-    const missing = { libraries: missingLibraries(ldd), programs: [] };
+    const missing = { libraries: missingLibraries(ldd), programs: [], fonts: [] };
     expect(await choosePackages(missing, ubuntu2404)).toEqual(['libasound2t64', 'libgtk-3-0t64', 'libnss3']);
   });
 
-  it('are listed with the packages of missing programs, without duplicates', async () => {
-    const missing = { libraries: [], programs: ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare'] };
-    expect(await choosePackages(missing, release())).toEqual(['iproute2', 'util-linux', 'xauth', 'xvfb']);
+  it('are listed with the packages of missing programs and fonts, without duplicates', async () => {
+    const missing = {
+      libraries: [],
+      programs: ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare'],
+      fonts: ['fonts-noto-cjk'],
+    };
+    expect(await choosePackages(missing, release())).toEqual([
+      'fonts-noto-cjk',
+      'iproute2',
+      'util-linux',
+      'xauth',
+      'xvfb',
+    ]);
   });
 });
