@@ -262,8 +262,7 @@ async function withCpu(client: ClientProcess, pids: readonly number[], load: Loa
   const processes = [...pids, client.pid];
   const before = processes.map(cpuSeconds);
   const result = await client.apply(load);
-  const commands = result.perSecond * load.seconds;
-  const micros = processes.map((pid, at) => ((cpuSeconds(pid) - (before[at] ?? 0)) / commands) * 1e6);
+  const micros = processes.map((pid, at) => ((cpuSeconds(pid) - (before[at] ?? 0)) / result.commands) * 1e6);
   const [leader = NaN, ...others] = micros;
   const clientCpuMicros = others.pop() ?? NaN;
   return { ...result, leaderCpuMicros: leader, followerCpuMicros: median(others), clientCpuMicros };

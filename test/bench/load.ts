@@ -9,6 +9,7 @@ export interface Load {
 export const maxInFlight = 512;
 
 export interface LoadResult {
+  readonly commands: number;
   readonly perSecond: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
@@ -17,7 +18,10 @@ export interface LoadResult {
 /** Sends a command in one of the `inFlight` slots, and calls `done` when the response arrives. */
 export type Send = (slot: number, done: () => void) => void;
 
-/** Counts only commands that are answered in time. Resolves when the last command is answered. */
+/**
+ * Sends commands for `seconds`, and measures until the last one is answered. Answers come in batches of up to `inFlight`,
+ * so a fixed window would count whole batches only.
+ */
 export function applyLoad({ inFlight, seconds }: Load, send: Send): Promise<LoadResult> {
   return new Promise((resolve) => {
     const latenciesMs: number[] = [];
@@ -30,10 +34,9 @@ export function applyLoad({ inFlight, seconds }: Load, send: Send): Promise<Load
       send(slot, () => {
         pending -= 1;
         const nowMs = performance.now();
-        // The first command always counts, so that very short runs have a result.
-        if (nowMs < endsAtMs || latenciesMs.length === 0) latenciesMs.push(nowMs - sentAtMs);
+        latenciesMs.push(nowMs - sentAtMs);
         if (nowMs < endsAtMs) next(slot);
-        else if (pending === 0) resolve(resultOf(latenciesMs, seconds));
+        else if (pending === 0) resolve(resultOf(latenciesMs, (nowMs - startedAtMs) / 1000));
       });
     };
     for (let slot = 0; slot < inFlight; slot += 1) next(slot);
@@ -42,6 +45,7 @@ export function applyLoad({ inFlight, seconds }: Load, send: Send): Promise<Load
 
 function resultOf(latenciesMs: readonly number[], seconds: number): LoadResult {
   return {
+    commands: latenciesMs.length,
     perSecond: latenciesMs.length / seconds,
     p50Ms: quantile(latenciesMs, 0.5),
     p99Ms: quantile(latenciesMs, 0.99),
