@@ -251,7 +251,7 @@ async function etcd(size: number, folder: string): Promise<System> {
 }
 
 /** Adds CPU time per command, which is barely affected by background load. */
-interface MeasuredLoad extends LoadResult {
+interface MeasuredLoad extends Omit<LoadResult, 'commands'> {
   readonly leaderCpuMicros: number;
   /** The median of all followers. */
   readonly followerCpuMicros: number;
@@ -261,8 +261,8 @@ interface MeasuredLoad extends LoadResult {
 async function withCpu(client: ClientProcess, pids: readonly number[], load: Load): Promise<MeasuredLoad> {
   const processes = [...pids, client.pid];
   const before = processes.map(cpuSeconds);
-  const result = await client.apply(load);
-  const micros = processes.map((pid, at) => ((cpuSeconds(pid) - (before[at] ?? 0)) / result.commands) * 1e6);
+  const { commands, ...result } = await client.apply(load);
+  const micros = processes.map((pid, at) => ((cpuSeconds(pid) - (before[at] ?? 0)) / commands) * 1e6);
   const [leader = NaN, ...others] = micros;
   const clientCpuMicros = others.pop() ?? NaN;
   return { ...result, leaderCpuMicros: leader, followerCpuMicros: median(others), clientCpuMicros };

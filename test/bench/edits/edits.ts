@@ -52,9 +52,10 @@ export async function benchEdits(options: Values<typeof editsOptions>): Promise<
 
     const figures: Record<string, number> = {};
     for (const inFlight of [documentCount, 1]) {
-      const measure = async (client: ClientProcess): Promise<BenchResults[]> => [
-        { ...(await client.apply({ inFlight, seconds })) },
-      ];
+      const measure = async (client: ClientProcess): Promise<BenchResults[]> => {
+        const { perSecond, p50Ms, p99Ms } = await client.apply({ inFlight, seconds });
+        return [{ perSecond, p50Ms, p99Ms }];
+      };
       const samples = await measureInterleaved([...clients.values()], rounds, measure);
       const { raftpad = {}, ...rivals } = Object.fromEntries(
         [...clients.keys()].map((name, at) => [name, medians(samples[at] ?? [])]),
