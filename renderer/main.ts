@@ -18,6 +18,7 @@ import { lastCutMemory } from './editor/comments/clipboard.ts';
 import { lastCopyMemory } from './editor/paste/references/copied-passage.ts';
 import { runMenuCommand } from './screens/commands/commands.ts';
 import { guardDoubleClicks } from './ui/input/double-clicks.ts';
+import { guardFieldUndo } from './ui/input/field-undo.ts';
 import { keepFocus } from './ui/input/keep-focus.ts';
 import { copyWithoutIsolation } from './ui/input/plain-copies.ts';
 import { guardMiddleClicks } from './ui/input/middle-clicks.ts';
@@ -28,6 +29,7 @@ if (target === null) throw new Error('index.html has no #app element');
 
 guardDoubleClicks();
 guardMiddleClicks();
+guardFieldUndo();
 copyWithoutIsolation();
 keepFocus(target);
 // No top-level `await`: the lazily loaded translations import this script, so it would deadlock.

@@ -37,6 +37,25 @@ describe('the window', () => {
     expect(await app.text()).toBe('Agreed');
   });
 
+  it.each([
+    ['key', () => app.page.keyboard.press('ControlOrMeta+z')],
+    ['menu', () => chooseInEditMenu('undo')],
+  ])('leaves the title alone when the %s undoes more than was typed in a comment', async (way, undo) => {
+    await app.createNote(`Plan ${way}`);
+    await app.insert('Agreed');
+    await app.page.keyboard.press('Shift+Home');
+    await app.page.keyboard.press('ControlOrMeta+Shift+m');
+    const comment = app.page.locator('textarea:focus');
+    await comment.press('a');
+    await undo();
+    await expect.poll(() => comment.inputValue()).toBe('');
+    await undo();
+    await app.page.keyboard.press('b');
+    expect(await comment.inputValue()).toBe('b');
+    expect(await app.get('note-title').inputValue()).toBe(`Plan ${way}`);
+    await app.page.keyboard.press('Enter');
+  });
+
   it('is revealed by a second launch if it is hidden', async () => {
     await app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.hide());
     await app.startAgain();
