@@ -5,15 +5,17 @@ type NamedLaptop = Pick<MemberLine, 'member' | 'name' | 'label'>;
 
 /**
  * Returns each laptop's name by member ID. If another name looks the same, the label follows: "Ana (Office)". Laptops that
- * still look the same are numbered in the order of their IDs, which is the same in every window.
+ * still look the same are numbered in the order of their IDs, which is the same in every window. `others`, such as
+ * former laptops, are numbered last, so that they do not change the group's numbers.
  */
-export function distinctNames(listed: readonly NamedLaptop[]): Map<string, string> {
+export function distinctNames(group: readonly NamedLaptop[], others: readonly NamedLaptop[] = []): Map<string, string> {
   const laptops = new Map<string, NamedLaptop>();
-  for (const laptop of listed) laptops.set(laptop.member, { ...laptops.get(laptop.member), ...laptop });
+  for (const laptop of [...group, ...others]) laptops.set(laptop.member, { ...laptops.get(laptop.member), ...laptop });
   const names = new Map(Array.from(laptops.values(), ({ member, name }) => [member, name]));
+  const rank = (member: string): number => Number(!group.some((laptop) => laptop.member === member));
   const addToLookalikes = (suffixOf: (member: string, position: number) => string | undefined): void => {
     for (const members of lookalikesIn(names))
-      for (const [position, member] of members.entries()) {
+      for (const [position, member] of members.toSorted((a, b) => rank(a) - rank(b)).entries()) {
         const suffix = suffixOf(member, position);
         if (suffix !== undefined) names.set(member, `${laptops.get(member)?.name ?? ''} (${suffix})`);
       }

@@ -14,7 +14,7 @@
   const people = $derived(new Map(app.member.laptops.map((laptop) => [laptop.member, app.member.faceOf(laptop)])));
   /** The latest first, so that the host sees each arrival without scrolling. */
   const guests = $derived([...guestsOf(invites)].reverse());
-  const names = $derived(distinctNames([...app.member.laptops, ...guests]));
+  const names = $derived(distinctNames(app.member.laptops, guests));
 </script>
 
 <!-- The list scrolls, so it must be focusable. -->

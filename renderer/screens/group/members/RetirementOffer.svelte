@@ -32,7 +32,7 @@
   {#await import('../invites/RemoveDialog.svelte') then { default: RemoveDialog }}
     <RemoveDialog title={words.removeTitle} members={[laptop.member]} onclose={() => (isAsked = false)}>
       <p>{t.cluster.removeText}</p>
-      <p><bdi>{distinctNames([...app.member.laptops, laptop]).get(laptop.member)}</bdi> <Fingerprint of={laptop} /></p>
+      <p><bdi>{distinctNames(app.member.laptops, [laptop]).get(laptop.member)}</bdi> <Fingerprint of={laptop} /></p>
     </RemoveDialog>
   {/await}
 {/if}

@@ -19,7 +19,7 @@
       return { ...laptop, text: laptop.seen ? `${words.here} · ${right}` : right };
     }),
   );
-  const names = $derived(distinctNames([...app.member.laptops, ...recovery.former]));
+  const names = $derived(distinctNames(app.member.laptops, recovery.former));
   let asked = $state.raw<readonly Former[] | null>(null);
 </script>
 

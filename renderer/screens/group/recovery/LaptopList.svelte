@@ -21,7 +21,7 @@
   }
   let { label, laptops, testId, action }: Props = $props();
   const app = useApp();
-  const names = $derived(distinctNames([...app.member.laptops, ...laptops]));
+  const names = $derived(distinctNames(app.member.laptops, laptops));
   const isLong = $derived(laptops.length > 6);
 </script>
 

@@ -31,6 +31,11 @@ describe('the names of laptops', () => {
     expect([...distinctNames(laptops).values()]).toEqual(['Ana (Air 2)', 'Ana (air 1)', 'Bo (1)', 'Bo (2)']);
   });
 
+  it('keep their numbers beside a former laptop', () => {
+    const names = distinctNames([laptop('Ana', 1), laptop('Ana', 2)], [laptop('Ana', 0), laptop('Ana', 2)]);
+    expect(Object.fromEntries(names)).toEqual({ id1: 'Ana (1)', id2: 'Ana (2)', id0: 'Ana (3)' });
+  });
+
   it('do not treat a laptop that is listed twice as two', () => {
     expect([...distinctNames([laptop('Ana', 0), laptop('Ana', 0)]).values()]).toEqual(['Ana']);
   });
