@@ -5,9 +5,11 @@ export const longestFormula = 10_000;
 const deepestBraces = 50;
 /**
  * Matches macro definitions, which we reject because macros that call each other can expand 500 characters into
- * megabytes. `\expandafter` and the internal commands, whose names contain `@`, can be combined into one.
+ * megabytes. `\expandafter` can take a definition out of one of KaTeX's own macros.
  */
-const definesMacro = /\\([gex]?def|(future)?let|(new|renew|provide)command|expandafter)(?![a-zA-Z])|\\[a-zA-Z]*@[a-z]/;
+const definesMacro = /\\([gex]?def|(future)?let|(new|renew|provide)command|expandafter)(?![a-zA-Z])/;
+/** Matches internal commands such as `\tag@literal`, some of which define macros or repeat an argument, but not `\\P@k`. */
+const usesInternals = /(?<!\\)(\\\\)*\\([a-zA-Z]*@[a-z]|verb\*?\\)/;
 
 /** KaTeX infers a macro's arity from the arguments it uses, so the macro has to mention the one it discards. */
 const withoutArgument = '\\@firstoftwo{}{#1}';
@@ -56,7 +58,8 @@ function bracketsOf(pair: string): string {
 
 /** Rewrites a formula for KaTeX. Returns null if rendering it could take too long. */
 export function prepareTex(tex: string): string | null {
-  if (tex.length >= longestFormula || definesMacro.test(tex) || nestsTooDeeply(tex)) return null;
+  if (tex.length >= longestFormula || definesMacro.test(tex) || usesInternals.test(tex) || nestsTooDeeply(tex))
+    return null;
   return withBracedScripts(withNamedReferences(withKnownEnvironments(withSeparateBars(tex))));
 }
 
@@ -97,7 +100,7 @@ function withKnownEnvironments(tex: string): string {
 
 /** KaTeX would read the first two bars of `\Set{x | |x| < 1}` as one double bar. */
 function withSeparateBars(tex: string): string {
-  return tex.replace(/(\\Set\s*\{[^|]*\|)\s+(?=\|)/g, '$1{}');
+  return tex.replace(/(\\Set\s*\{(?:[^|{}]|\{[^|{}]*\})*\|)\s+(?=\|)/g, '$1{}');
 }
 
 /** MathJax accepts `e^\sqrt{x}`, but KaTeX requires `e^{\sqrt{x}}`. */

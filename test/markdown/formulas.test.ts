@@ -22,6 +22,7 @@ describe('a formula', () => {
     [tex`\begin{multline*}a\\+b\end{multline*}`, 'a+b'],
     [tex`e^\sqrt{x}`, 'ex'],
     [tex`\Set{x | |x| = 1}`, '{x∣∣x∣=1}'],
+    [tex`\begin{gathered}P@k\\R@k\end{gathered}`, 'P@kR@k'],
     [tex`\begin{CD}A\\@|\\B@.\end{CD}`, 'AB'],
   ])('can be written for MathJax: %s', (formula, text) => {
     expect(drawnText(formula)).toBe(text);
