@@ -222,3 +222,47 @@ it.each(runs)('no word is invented, cut, repeated or lost (seed %i)', async (see
   const found = Object.entries(faults).filter(([, words]) => words.length > 0);
   expect(found, [...log, JSON.stringify(stored), JSON.stringify(ana.text)].join('\n')).toEqual([]);
 });
+
+it.each([
+  ['has rested', 5_000, 0, ['by the old mill ']],
+  ['rests while the word is withheld', 0, 5_000, ['by the old mill ']],
+  ['is fresh', 0, 0, ['by the old mill ']],
+  ['has rested, and she pauses in a word', 5_000, 0, ['by the o', 'ld mill ']],
+])(
+  'a suggestion stays out of a half-typed word if Mia’s cursor %s',
+  async (_name, beforeMs, afterMs, [first, rest]) => {
+    const review = await LiveReview.of('We meet at noon.');
+    const { mia, ana } = review;
+    mia.clickAfter('meet ');
+    ana.clickAfter('meet ');
+    await review.wait(beforeMs);
+    for (const key of 'tomo') {
+      ana.type(key);
+      await review.wait(tickMs);
+    }
+    await review.wait(afterMs);
+    mia.type(first!);
+    await review.wait(2_000);
+    ana.type('rrow ');
+    await review.wait(tickMs);
+    mia.type(rest ?? '').select(0);
+    await review.wait(5_000);
+    acceptAll(ana.keys.view);
+    expect(ana.text).toMatch(/^We meet (by the old mill tomorrow|tomorrow by the old mill) at noon\.$/);
+  },
+);
+
+it.each([
+  ['We meet', 'ing', 'We meeting‸ at noon.'],
+  ['We meet at noon.', ' Come.', 'We meet at noon. Come.‸'],
+  ['We meet ', 'to', 'We meet ‸toat noon.'],
+])('a suggester’s resting cursor after %j splits no word when %j is typed there', async (words, keys, wanted) => {
+  const review = await LiveReview.of('We meet at noon.');
+  const { mia, ana } = review;
+  mia.clickAfter(words);
+  await review.wait(5_000);
+  ana.clickAfter(words).type(keys);
+  await review.wait(tickMs);
+  const { head } = mia.keys.state.selection.main;
+  expect(`${mia.text.slice(0, head)}‸${mia.text.slice(head)}`).toBe(wanted);
+});
