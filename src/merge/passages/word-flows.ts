@@ -142,15 +142,21 @@ export class WordFlows {
   }
 
   /**
-   * A line that both sides deleted only belongs to a passage if both joined it, or one joined it verbatim. Otherwise
-   * the deletion would remove newly written words, such as “milk” in `- tea and milk` after both sides deleted `-
-   * milk`.
+   * A line that both sides deleted only belongs to a passage if both joined it to the same line. A longer line also
+   * does if one joined it verbatim, or each joined it to a neighbour. Otherwise the deletion would remove newly written
+   * words, such as “milk” in `- tea and milk` after both sides deleted `- milk`.
    */
   #wasJoined(deleted: LinePlace, to: LinePlace, side: Side): boolean {
     const { lost } = this.#flowOf(deleted, side);
-    const hasGained = (each: Side): boolean => 3 * lost.shared(this.#flowOf(to, each).gained) >= 2 * lost.size;
-    const isLiteral = lost.size > tellingWords && textOn(to, side).includes(deleted.base ?? '');
-    return to.base !== null && hasGained(side) && (hasGained(otherSide(side)) || isLiteral);
+    const other = otherSide(side);
+    const holds = (place: LinePlace, each: Side): boolean =>
+      place.base !== null && 3 * lost.shared(this.#flowOf(place, each).gained) >= 2 * lost.size;
+    if (!holds(to, side)) return false;
+    if (holds(to, other)) return true;
+    if (lost.size <= tellingWords) return false;
+    return (
+      textOn(to, side).includes(deleted.base ?? '') || this.near(deleted, other).some((place) => holds(place, other))
+    );
   }
 
   #flowOf(place: LinePlace, side: Side): Flow {
