@@ -332,6 +332,16 @@ it('a line that both sides reword, and join to different neighbours, becomes one
   );
 });
 
+it('a line that both sides delete was not joined if its words only recur at the ends of its neighbours', () => {
+  const base = committed('- Call Eva\n- Book the room for Friday\n- Order pizza');
+  const cut = '{\n- Book the room for Friday>}';
+  const ana = edited(base, 'Ana', [cut, 'Eva{> about the room for Friday}']);
+  const bo = edited(base, 'Bo', [cut, 'pizza{> for the room on Friday}']);
+  expect(merged(ana, bo).text.toString()).toBe(
+    '- Call Eva about the room for Friday\n- Order pizza for the room on Friday',
+  );
+});
+
 it('two laptops give the same IDs to a conflict about a line that both sides joined, and one split again', () => {
   const base = committed('- [ ] 买两箱牛奶\n- [ ] 给码头打电话');
   const join = '奶{\n- [ ] >，}';

@@ -5,7 +5,7 @@
 import { isTouchedBy, textOn, type AlignedLines, type DeletedLine, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
-import { isBlank, isRow, hasBodyText } from '../words/line-syntax.ts';
+import { isBlank, isRow, hasBodyText, splitMarker } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { sentencesOf, WordBag } from '../words/word-bag.ts';
 
@@ -148,15 +148,29 @@ export class WordFlows {
    */
   #wasJoined(deleted: LinePlace, to: LinePlace, side: Side): boolean {
     const { lost } = this.#flowOf(deleted, side);
-    const other = otherSide(side);
-    const holds = (place: LinePlace, each: Side): boolean =>
-      place.base !== null && 3 * lost.shared(this.#flowOf(place, each).gained) >= 2 * lost.size;
-    if (!holds(to, side)) return false;
-    if (holds(to, other)) return true;
+    if (!this.#hasGained(to, lost, side)) return false;
+    if (this.#hasGained(to, lost, otherSide(side))) return true;
     if (lost.size <= tellingWords) return false;
-    return (
-      textOn(to, side).includes(deleted.base ?? '') || this.near(deleted, other).some((place) => holds(place, other))
-    );
+    return textOn(to, side).includes(deleted.base ?? '') || this.#wasJoinedBothWays(deleted, to, side);
+  }
+
+  /** Whether one side has added a line's words to the end of the line above, and the other to the start of the one below. */
+  #wasJoinedBothWays(deleted: LinePlace, to: LinePlace, side: Side): boolean {
+    const { lost } = this.#flowOf(deleted, side);
+    const other = otherSide(side);
+    const isAbove = (place: LinePlace): boolean => this.oldIndexOf(place) < this.oldIndexOf(deleted);
+    const hasGrownTowardsIt = (place: LinePlace, each: Side): boolean => {
+      const { body } = splitMarker(textOn(place, each));
+      const old = splitMarker(place.base ?? '').body;
+      return this.#hasGained(place, lost, each) && (isAbove(place) ? body.startsWith(old) : body.endsWith(old));
+    };
+    const opposite = this.near(deleted, other).filter((place) => isAbove(place) !== isAbove(to));
+    return hasGrownTowardsIt(to, side) && opposite.some((place) => hasGrownTowardsIt(place, other));
+  }
+
+  /** Whether a side has added most of these words to an existing line. */
+  #hasGained(place: LinePlace, words: WordBag, side: Side): boolean {
+    return place.base !== null && 3 * words.shared(this.#flowOf(place, side).gained) >= 2 * words.size;
   }
 
   #flowOf(place: LinePlace, side: Side): Flow {
