@@ -1,4 +1,6 @@
 /** A reviewer types one phrase, while the author edits, accepts and rejects in the same words. */
+import { ChangeSet, Text } from '@codemirror/state';
+import { beforeUnfinishedWord } from '../../../renderer/editor/suggesting/open-run.ts';
 import { expect, it } from 'vitest';
 import { acceptAll, decideSuggestionByKey } from '../../../renderer/editor/comments/decisions.ts';
 import { threadsIn } from '../../../renderer/editor/comments/threads.ts';
@@ -251,6 +253,10 @@ it.each([
     expect(ana.text).toMatch(/^We meet (by the old mill tomorrow|tomorrow by the old mill) at noon\.$/);
   },
 );
+
+it('a suggester’s cursor stays behind a heading’s mark that arrives with a half-typed word', () => {
+  expect(beforeUnfinishedWord(0, ChangeSet.of({ from: 0, insert: '# Big' }, 5), Text.of(['Lunch']))).toBe(2);
+});
 
 it.each([
   ['We meet', 'ing', 'We meeting‸ at noon.'],
