@@ -100,7 +100,7 @@ function withKnownEnvironments(tex: string): string {
 
 /** KaTeX would read the first two bars of `\Set{x | |x| < 1}` as one double bar. */
 function withSeparateBars(tex: string): string {
-  return tex.replace(/(\\Set\s*\{(?:[^|{}]|\{[^|{}]*\})*\|)\s+(?=\|)/g, '$1{}');
+  return tex.replace(/(\\Set\s*\{[^|]*\|)\s+(?=\|)/g, '$1{}');
 }
 
 /** MathJax accepts `e^\sqrt{x}`, but KaTeX requires `e^{\sqrt{x}}`. */
