@@ -5,7 +5,7 @@
 import { isTouchedBy, textOn, type AlignedLines, type DeletedLine, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
-import { isBlank, isRow, hasBodyText, splitMarker } from '../words/line-syntax.ts';
+import { isBlank, isRow, hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { sentencesOf, WordBag } from '../words/word-bag.ts';
 
@@ -160,9 +160,11 @@ export class WordFlows {
     const other = otherSide(side);
     const isAbove = (place: LinePlace): boolean => this.oldIndexOf(place) < this.oldIndexOf(deleted);
     const hasGrownTowardsIt = (place: LinePlace, each: Side): boolean => {
-      const { body } = splitMarker(textOn(place, each));
-      const old = splitMarker(place.base ?? '').body;
-      return this.#hasGained(place, lost, each) && (isAbove(place) ? body.startsWith(old) : body.endsWith(old));
+      if (!this.#hasGained(place, lost, each)) return false;
+      const { words } = WordBag.of(textOn(place, each));
+      const old = WordBag.of(place.base ?? '').words;
+      const start = isAbove(place) ? 0 : words.length - old.length;
+      return old.every((word, i) => words[start + i] === word);
     };
     const opposite = this.near(deleted, other).filter((place) => isAbove(place) !== isAbove(to));
     return hasGrownTowardsIt(to, side) && opposite.some((place) => hasGrownTowardsIt(place, other));
