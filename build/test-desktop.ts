@@ -62,7 +62,9 @@ await runScript(async () => {
     RAFTPAD_IN_BROWSER: String(inBrowser),
     RAFTPAD_AS_MAC: String(asMac),
   };
-  if (passedOn.includes('--pictures')) {
+  const takesPictures = passedOn.includes('--pictures');
+  if (takesPictures || process.env['RAFTPAD_THOROUGH'] === 'true') await ensureSystemPackages(null, 'chinese');
+  if (takesPictures) {
     const [program, ...args] = await isolated([process.execPath, 'test/desktop/pictures/main.ts']);
     return run(program, args, { env: environment });
   }

@@ -6,10 +6,11 @@ import { output, run, ScriptError } from '../project.ts';
 
 /**
  * What the packages are needed for. A window needs libraries, LAN tests need network tools, and desktop tests need
- * both, plus a virtual display, a Chinese font and sometimes a browser. Release tests also need tools to build packages
+ * both, plus a virtual display and sometimes a browser or a Chinese font. Release tests also need tools to build packages
  * and run them on other systems. Testing the installed package needs its dependencies and an X11 or Wayland desktop.
  */
-export type PackagePurpose = 'window' | 'tests' | 'lan' | 'release' | 'browser' | 'other-browsers' | 'x11' | 'wayland';
+export type PackagePurpose =
+  'window' | 'tests' | 'lan' | 'release' | 'chinese' | 'browser' | 'other-browsers' | 'x11' | 'wayland';
 
 /** The desktop on which the installed package is tested. */
 export const displayServer = process.env['RAFTPAD_DISPLAY_SERVER'] === 'wayland' ? 'wayland' : 'x11';
@@ -74,10 +75,11 @@ const packagesOfProgram: Readonly<Record<string, readonly string[]>> = {
   'wl-copy': ['wl-clipboard'],
 };
 const sessionPrograms = ['dbus-run-session', 'update-desktop-database', 'gio', 'xdg-open'];
-const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', 'nft', 'fc-list'];
+const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', 'nft'];
 const programsFor: Readonly<Record<PackagePurpose, readonly string[]>> = {
   window: [],
   tests: testPrograms,
+  chinese: ['fc-list'],
   browser: ['chromium-headless-shell'],
   'other-browsers': ['firefox', 'WebKitWebDriver'],
   x11: [...sessionPrograms, 'openbox', 'xdotool', 'xclip', 'scrot'],
@@ -152,7 +154,7 @@ async function findMissing(electron: string | null, need: PackagePurpose): Promi
   for (const program of programsFor[need]) if (!(await isProgram(program))) programs.push(program);
   const unlisted = need === 'x11' || need === 'wayland' ? Object.keys(packagesByLibrary) : loadedLater;
   const libraries = electron === null ? [] : await findMissingLibraries(electron, unlisted);
-  return { libraries, programs, fonts: need === 'tests' ? await findMissingFonts() : [] };
+  return { libraries, programs, fonts: need === 'chinese' ? await findMissingFonts() : [] };
 }
 
 /** Without a Chinese font, the layout checks would measure boxes, and the pictures would show them. */
