@@ -24,7 +24,7 @@ import { editorKeys } from './marks/editor-keys.ts';
 export function insertMenu(sources: readonly CompletionSource[]): Extension {
   return [
     autocompletion({
-      override: sources,
+      override: sources.map(restartedByTyping),
       icons: false,
       tooltipClass: () => 'cm-insert-menu',
       defaultKeymap: false,
@@ -37,6 +37,17 @@ export function insertMenu(sources: readonly CompletionSource[]): Extension {
     reopenMenu,
     Prec.highest(keymap.of(completionKeys)),
   ];
+}
+
+/**
+ * Drops a pending answer when the text changes, so that the source is asked again. Otherwise, if the answer for the old
+ * text is "no options", CodeMirror neither uses it nor asks again, and the menu stays closed.
+ */
+function restartedByTyping(source: CompletionSource): CompletionSource {
+  return (context) => {
+    context.addEventListener('abort', () => undefined, { onDocChange: true });
+    return source(context);
+  };
 }
 
 /**

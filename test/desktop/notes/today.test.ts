@@ -18,7 +18,7 @@ async function startGroup(name: string, on = desktop): Promise<[DesktopApp, Cont
   return [app, member];
 }
 
-/** Playwright's clock would stop its timers during `holdCalls`. */
+/** Sets the time, and leaves the page's timers as they are. */
 const setClock = (app: DesktopApp, time: string): Promise<void> =>
   app.page.evaluate(`void (Date.now = () => Date.parse('${time}'))`);
 const titleIn = (app: DesktopApp) => expect.poll(() => app.get('note-title').inputValue());
@@ -162,6 +162,18 @@ it('days are typed after @ or in a task, shown as chips, and grouped on For me',
   await keyboard.press('Tab');
   await keyboard.type('!');
   await tom.untilText('- [ ] 2027-01-07 买菜!');
+
+  await step('the menu opens for keys that were typed while it waited for a slow answer', async () => {
+    const listTags = await tom.holdCalls('tags.list');
+    await tom.page.clock.pauseAt(new Date('2027-01-06T12:10'));
+    await keyboard.type(' #camp');
+    // Long enough for the menu to ask for tags, but not for it to stop waiting.
+    await tom.page.clock.runFor(50);
+    await keyboard.type(' @to');
+    await tom.page.clock.resume();
+    await offered().toEqual(['@Tom', 'Today', 'Tomorrow']);
+    await listTags();
+  });
 
   await keyboard.press('ControlOrMeta+k');
   await keyboard.type('Tuesday, January 5, 2027');
