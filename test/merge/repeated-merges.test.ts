@@ -321,27 +321,6 @@ it.each([
   },
 );
 
-it('a line that both sides reword, and join to different neighbours, becomes one conflict', () => {
-  const base = committed('We leave at six.\nBo brings the tent.\nEva cooks dinner.');
-  // Neither joined line keeps the ID of the middle one.
-  const cut = '{\nBo brings the tent.>}';
-  const ana = edited(base, 'Ana', [cut, 'six.{> Bo brings the stove.}']);
-  const bo = edited(base, 'Bo', [cut, '{>Bo brings the map. }Eva']);
-  expect(merged(ana, bo).text.toString()).toBe(
-    `We leave at six. Bo brings the stove. Eva cooks dinner.\n${boHeading}\n> We leave at six. Bo brings the map. Eva cooks dinner.\n`,
-  );
-});
-
-it('a line that both sides delete was not joined if its words only recur at the ends of its neighbours', () => {
-  const base = committed('- Call Eva\n- Book the room for Friday\n- Order pizza');
-  const cut = '{\n- Book the room for Friday>}';
-  const ana = edited(base, 'Ana', [cut, 'Eva{> about the room for Friday}']);
-  const bo = edited(base, 'Bo', [cut, 'pizza{> for the room on Friday}']);
-  expect(merged(ana, bo).text.toString()).toBe(
-    '- Call Eva about the room for Friday\n- Order pizza for the room on Friday',
-  );
-});
-
 it('two laptops give the same IDs to a conflict about a line that both sides joined, and one split again', () => {
   const base = committed('- [ ] 买两箱牛奶\n- [ ] 给码头打电话');
   const join = '奶{\n- [ ] >，}';

@@ -142,37 +142,15 @@ export class WordFlows {
   }
 
   /**
-   * A line that both sides deleted only belongs to a passage if both joined it to the same line. A longer line also
-   * does if one joined it verbatim, or each joined it to a neighbour. Otherwise the deletion would remove newly written
-   * words, such as “milk” in `- tea and milk` after both sides deleted `- milk`.
+   * A line that both sides deleted only belongs to a passage if both joined it, or one joined it verbatim. Otherwise
+   * the deletion would remove newly written words, such as “milk” in `- tea and milk` after both sides deleted `-
+   * milk`.
    */
   #wasJoined(deleted: LinePlace, to: LinePlace, side: Side): boolean {
     const { lost } = this.#flowOf(deleted, side);
-    if (!this.#hasGained(to, lost, side)) return false;
-    if (this.#hasGained(to, lost, otherSide(side))) return true;
-    if (lost.size <= tellingWords) return false;
-    return textOn(to, side).includes(deleted.base ?? '') || this.#wasJoinedBothWays(deleted, to, side);
-  }
-
-  /** Whether one side has added a line's words to the end of the line above, and the other to the start of the one below. */
-  #wasJoinedBothWays(deleted: LinePlace, to: LinePlace, side: Side): boolean {
-    const { lost } = this.#flowOf(deleted, side);
-    const other = otherSide(side);
-    const isAbove = (place: LinePlace): boolean => this.oldIndexOf(place) < this.oldIndexOf(deleted);
-    const hasGrownTowardsIt = (place: LinePlace, each: Side): boolean => {
-      if (!this.#hasGained(place, lost, each)) return false;
-      const { words } = WordBag.of(textOn(place, each));
-      const old = WordBag.of(place.base ?? '').words;
-      const start = isAbove(place) ? 0 : words.length - old.length;
-      return old.every((word, i) => words[start + i] === word);
-    };
-    const opposite = this.near(deleted, other).filter((place) => isAbove(place) !== isAbove(to));
-    return hasGrownTowardsIt(to, side) && opposite.some((place) => hasGrownTowardsIt(place, other));
-  }
-
-  /** Whether a side has added most of these words to an existing line. */
-  #hasGained(place: LinePlace, words: WordBag, side: Side): boolean {
-    return place.base !== null && 3 * words.shared(this.#flowOf(place, side).gained) >= 2 * words.size;
+    const hasGained = (each: Side): boolean => 3 * lost.shared(this.#flowOf(to, each).gained) >= 2 * lost.size;
+    const isLiteral = lost.size > tellingWords && textOn(to, side).includes(deleted.base ?? '');
+    return to.base !== null && hasGained(side) && (hasGained(otherSide(side)) || isLiteral);
   }
 
   #flowOf(place: LinePlace, side: Side): Flow {
