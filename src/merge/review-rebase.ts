@@ -9,12 +9,11 @@ import { stampedLinesOf, type StampedNote } from '../notes/stamps/stamped-note.t
 import { applyChanges } from '../notes/text/apply-changes.ts';
 import type { TextRange } from '../notes/text/text-range.ts';
 import { warningReasonOf } from '../text/warning-reasons.ts';
-import { fitWarnings } from '../notes/text/fit-warnings.ts';
 import type { MergeWarning } from '../notes/text/merge-warnings.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { EditorId } from '../notes/types.ts';
 import { findSuspectSentences } from './warnings/suspect-sentences.ts';
-import { warningsForRange } from './warnings/merge-warnings.ts';
+import { finishWarnings, warningsForRange } from './warnings/merge-warnings.ts';
 import type { Review } from './warnings/review.ts';
 import { canMergeByPosition, mergeByRules, type Closeness } from './can-merge-by-position.ts';
 import { quotesIn } from './passages/quotes.ts';
@@ -84,9 +83,10 @@ export function reviewRebase(
   });
   return {
     stamp,
-    warnings: fitWarnings(
+    warnings: finishWarnings(
       added.flatMap(({ warnings }) => warnings),
       present.text,
+      [applyChanges(theirs, base), applyChanges(own.changes, base)],
     ),
     findings: added.map(({ finding }) => finding),
   };

@@ -147,6 +147,26 @@ describe('near-duplicate text', () => {
   });
 });
 
+describe('a line that both sides delete, and whose words they add to different neighbours', () => {
+  // prettier-ignore
+  it.each<[Example, string]>([
+    [['We leave at six.\nBo brings the tent.\nEva cooks.', ['six.{\nBo brings the tent.>}', 'six.{> Bo brings the stove.}'], ['six.{\nBo brings the tent.>}', '{>Bo brings the map. }Eva']], 'We leave at six. Bo brings the stove.\nBo brings the map. Eva cooks.'],
+    [['- Buy tickets\n- Meet at the station\n- Lunch', ['{\n- Meet at the station>}', 'tickets{> at the station}'], ['{\n- Meet at the station>}', '{>Meet at the cafe. }Lunch']], '- Buy tickets at the station\n- Meet at the cafe. Lunch'],
+    [['- Call Eva\n- Book the room for Friday\n- ', ['{\n- Book the room for Friday>}', 'Eva{> about the room for Friday}'], ['{\n- Book the room for Friday>}', 'Eva\n- {>Book the room for Monday}']], '- Call Eva about the room for Friday\n- Book the room for Monday'],
+  ])('leaves both lines whole and flagged, with no choice that would delete one: %#', (example, text) => {
+    const note = merged(example);
+    expect(note.text.toString()).toBe(text);
+    expect(note.warnings).toMatchObject([{ text, isCut: true }]);
+  });
+});
+
+it.each<[string, Example]>([
+  ['both sides changed a sentence', ['The hut costs 80.', ['{hut>inn}'], ['{80>95}']]],
+  ['one side deleted the words', ['# A\n- the tent\n# B\n- the hut 1', ['{\n# B\n- the hut 1>}'], ['{1>2}']]],
+])('a side can be chosen if %s', (_name, example) => {
+  expect(merged(example).warnings).toMatchObject([{ isCut: false }]);
+});
+
 describe('a merge warning says what happened', () => {
   const gear = '# Gear\n- tent 1\n- rope\n- mats 2\n- stove 3\n';
   const base = `# Food\n- rice\n${gear}# End\n`;

@@ -68,7 +68,10 @@ export interface DoubtLine {
   /** True if `text` is certainly what the merge wrote, so that choosing a side gives exactly that side's text. */
   readonly isAsMerged: boolean;
   readonly sides: readonly [DoubtSideLine, DoubtSideLine];
-  /** Whether any of the texts was truncated to 2,000 characters. The history has them in full. */
+  /**
+   * True if no side can be taken, because a text was truncated to 2,000 characters, or because words that both sides kept
+   * would be lost. The history has the texts in full.
+   */
   readonly isCut: boolean;
   readonly mine: boolean;
 }

@@ -1,4 +1,5 @@
 /** Turns suspect places and repeated text into persistent merge warnings, which record each side's text and author. */
+import type { Text } from '@codemirror/state';
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { derivedId, type EditRef, type LineId } from '../../notes/stamps/lines.ts';
 import { stampedLinesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
@@ -10,6 +11,7 @@ import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide, type Side } from '../words/sides.ts';
+import { withoutLossyChoices } from './lossy-choices.ts';
 import { findWarningLocations } from './warning-locations.ts';
 import { MergeWarningRanges, type MergeWarningRange } from './warning-ranges.ts';
 import { MergeWarningFilter } from './warning-filter.ts';
@@ -48,7 +50,16 @@ export function collectMergeWarnings(
       merged,
     );
   });
-  return fitWarnings(warnings, merged.text);
+  return finishWarnings(warnings, merged.text, texts);
+}
+
+/** Makes a merge's warnings safe to offer, and fits them into a note's limits. `written` holds each side's whole text. */
+export function finishWarnings(
+  warnings: readonly DraftWarning[],
+  merged: Text,
+  written: PerSide<Text>,
+): readonly DraftWarning[] {
+  return fitWarnings(withoutLossyChoices(warnings, merged, written), merged);
 }
 
 /** Returns one warning, unless the range is too long for that. */

@@ -6,7 +6,6 @@ import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import { stampedLinesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { fitWarnings } from '../../notes/text/fit-warnings.ts';
 import type { TextRange } from '../../notes/text/text-range.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
@@ -14,7 +13,7 @@ import type { PerSide } from '../words/sides.ts';
 import { flagCommentsInCode, flagAdjacentCodeEdits, flagDuplicateDefinitions } from './broken-structure.ts';
 import { flagDisplacedLines, flagEqualLines, flagLinesInSplits } from './displaced-lines.ts';
 import { repeatedRange } from './warning-ranges.ts';
-import { warningsForRange, collectMergeWarnings } from './merge-warnings.ts';
+import { collectMergeWarnings, finishWarnings, warningsForRange } from './merge-warnings.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
 
 /** The facts about a merge that its finished alignment no longer shows. */
@@ -61,7 +60,8 @@ export function reviewRepetitions(
   const warnings: DraftWarning[] = [];
   const findings: MergeFinding[] = [];
   const marked: TextRange[] = [];
-  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text])) {
+  const texts = [notes[0].text, notes[1].text] as const;
+  for (const copies of repetitionsIn(merged.text, texts)) {
     const range = repeatedRange(merged.text, copies, marked);
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
     if (line === undefined || marked.some((each) => overlap(each, range))) continue;
@@ -69,7 +69,7 @@ export function reviewRepetitions(
     warnings.push(...warningsForRange(range, { line, edits, stamp }, merged));
     findings.push({ kind: 'warning', line, editors });
   }
-  return { warnings: fitWarnings(warnings, merged.text), findings };
+  return { warnings: finishWarnings(warnings, merged.text, texts), findings };
 }
 
 function findingsAt({ finding: kind, result, lines }: LinePlace): MergeFinding[] {

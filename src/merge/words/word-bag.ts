@@ -22,11 +22,15 @@ export class WordBag {
     return new WordBag(lines.flatMap((line) => wordsOf(bodyOf(line))));
   }
 
+  count(word: string): number {
+    return this.#counts.get(word) ?? 0;
+  }
+
   /** Returns the number of words that both bags have. */
   shared(other: WordBag): number {
     if (other.size < this.size) return other.shared(this);
     let shared = 0;
-    for (const [word, count] of this.#counts) shared += Math.min(count, other.#counts.get(word) ?? 0);
+    for (const [word, count] of this.#counts) shared += Math.min(count, other.count(word));
     return shared;
   }
 
@@ -36,7 +40,7 @@ export class WordBag {
   }
 
   without(other: WordBag): WordBag {
-    const left = (word: string, count: number): number => Math.max(0, count - (other.#counts.get(word) ?? 0));
+    const left = (word: string, count: number): number => Math.max(0, count - other.count(word));
     return new WordBag([...this.#counts].flatMap(([word, count]) => Array<string>(left(word, count)).fill(word)));
   }
 }

@@ -20,7 +20,10 @@ export interface MergeWarning {
   /** The flagged text, including any later edits. */
   readonly text: string;
   readonly sides: readonly [MergeWarningSide, MergeWarningSide];
-  /** True if a text was truncated, or warnings were joined or split. Then neither side can be chosen as a replacement. */
+  /**
+   * True if neither side can be chosen as a replacement: a text was truncated, warnings were joined or split, or a
+   * side's text lacks words that it has elsewhere.
+   */
   readonly isCut: boolean;
 }
 

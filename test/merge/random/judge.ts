@@ -57,6 +57,15 @@ export class Judge {
   }
 }
 
+/** Returns the words that a text loses through a choice, although everyone who wrote it had them. */
+export function lostByChoice(before: string, after: string, written: readonly string[]): string[] {
+  const remaining = countWords(after);
+  const ofWriters = written.map(countWords);
+  return [...countWords(before).keys()].filter(
+    (word) => !remaining.has(word) && ofWriters.every((words) => words.has(word)),
+  );
+}
+
 function tagsIn(text: string): string[] {
   return text.match(/(?<=#)\p{L}+/gu) ?? [];
 }

@@ -7,7 +7,7 @@ import { stampedLinesOf, newNote, type StampedNote } from '../../../src/notes/st
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { editsOf, mechanicalEdits, type EditKind } from './edit-kinds.ts';
-import { Judge } from './judge.ts';
+import { Judge, lostByChoice } from './judge.ts';
 import { countedWord, PhraseGenerator } from './phrase-generator.ts';
 import { people, shrink, type Person, type RandomStory } from './story.ts';
 
@@ -94,6 +94,7 @@ class Group {
     const { note, isCorrected } = mergeAs(who, theirs, own);
     if (this.#story.mergesTwice && contentOf(mergeAs('Zoe', own, theirs).note) !== contentOf(note))
       this.#faults.push(`The merge of ${who} and ${other} depends on who merges.`);
+    this.#tryChoices(note, [theirs, own]);
     this.#isCorrected ||= isCorrected;
     const result = this.#hasLog(other) && note !== theirs ? committed(note) : note;
     this.#notes[who] = result;
@@ -117,6 +118,20 @@ class Group {
       isCorrected: this.#isCorrected,
       trace: this.#trace,
     };
+  }
+
+  #tryChoices(merged: StampedNote, parents: readonly StampedNote[]): void {
+    const old = new Set(parents.flatMap(({ warnings }) => warnings.map(({ id }) => id)));
+    const before = merged.text.toString();
+    const written = parents.map(({ text }) => text.toString());
+    for (const { id, from, text, sides, isCut } of merged.warnings) {
+      if (old.has(id) || from === null || isCut) continue;
+      for (const side of sides) {
+        const after = before.slice(0, from) + (side.text ?? '') + before.slice(from + text.length);
+        const lost = lostByChoice(before, after, written);
+        if (lost.length > 0) this.#faults.push(`Lost by choosing a side: ${lost.join(' ')}`);
+      }
+    }
   }
 
   #hasLog(who: Person): boolean {
