@@ -160,7 +160,18 @@ describe('a line that both sides delete, and whose words they add to different n
   });
 });
 
+// prettier-ignore
 it.each<[string, Example]>([
+  ['English', ['We leave at six.\nBo brings the tent.\nEva cooks.\n\nWe leave keys at the desk. Six come. Eva pays, Dan cooks.', ['{\nBo brings the tent.>}', 'six.{> Bo brings the stove.}'], ['{\nBo brings the tent.>}', '{>Bo brings the map. }Eva']]],
+  ['Chinese', ['我们六点出发。\n小王带帐篷。\n小李做饭。\n\n周日六点起床，小李发消息，我们做完早饭再出门。', ['{\n小王带帐篷。>}', '出发。{>小王带炉子。}'], ['{\n小王带帐篷。>}', '{>小王带地图。}小李做']]],
+])('no choice deletes a sentence that both sides kept, even if its words recur elsewhere: %s', (_name, example) => {
+  expect(merged(example).warnings).toMatchObject([{ isCut: true }]);
+});
+
+// prettier-ignore
+it.each<[string, Example]>([
+  ['a word has moved to another task', ['- Eva books the hut for Friday\n- Bo buys food', ['{Eva>Bo} books', '{Bo>Eva} buys'], ['{Friday>Monday}']]],
+  ['a Chinese character recurs by chance', ['周五在实验室开会。\n\n请带一台电脑。', ['{周五>周一}', '{一台>}'], ['{实验室>图书馆}']]],
   ['both sides changed a sentence', ['The hut costs 80.', ['{hut>inn}'], ['{80>95}']]],
   ['one side deleted the words', ['# A\n- the tent\n# B\n- the hut 1', ['{\n# B\n- the hut 1>}'], ['{1>2}']]],
 ])('a side can be chosen if %s', (_name, example) => {

@@ -69,7 +69,7 @@ export interface DoubtLine {
   readonly isAsMerged: boolean;
   readonly sides: readonly [DoubtSideLine, DoubtSideLine];
   /**
-   * True if no side can be taken, because a text was truncated to 2,000 characters, or because words that both sides kept
+   * True if no side can be taken, because a text was truncated to 2,000 characters, or because a phrase that both sides kept
    * would be lost. The history has the texts in full.
    */
   readonly isCut: boolean;

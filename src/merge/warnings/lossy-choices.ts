@@ -1,6 +1,6 @@
 /**
- * A warning covers whole lines or sentences, and a side may have some of their words elsewhere, for example after a
- * join. Choosing that side would then delete words that nobody deleted:
+ * A warning covers whole lines or sentences, and a side may have some of that text elsewhere, for example after a join.
+ * Choosing that side would then delete text that nobody deleted:
  *
  *     side 0       side 1       flagged      choosing side 1
  *     Eat. Pay.    Pay.         Pay.         Pay.
@@ -9,26 +9,62 @@
 import type { Text } from '@codemirror/state';
 import type { MergeWarning } from '../../notes/text/merge-warnings.ts';
 import type { PerSide } from '../words/sides.ts';
-import { WordBag } from '../words/word-bag.ts';
+import { sentencesOf } from '../words/word-bag.ts';
+import { differing } from './repetitions.ts';
 
-/** Offers no choice in a warning if either side's version would remove a word from `merged` that both sides have. */
+/** Fewer words often recur by chance, so they only count if they are a whole clause on one side. */
+const phraseLength = 3;
+const comma = /, |[，、]/g;
+
+/** Offers no choice in a warning if either side's version would remove a phrase from `merged` that both sides have. */
 export function withoutLossyChoices<Each extends MergeWarning>(
   warnings: readonly Each[],
   merged: Text,
   written: PerSide<Text>,
 ): readonly Each[] {
   if (warnings.length === 0) return warnings;
-  const inMerged = WordBag.ofLines(merged.toJSON());
-  const inWritten = written.map((text) => WordBag.ofLines(text.toJSON()));
+  const changed = differing([...written, merged].map((whole) => whole.toJSON().map((text) => ({ text })))).flat();
+  const relevant = new Set([...changed, ...warnings].flatMap(({ text }) => text.split('\n')));
+  const phrasesOf = (whole: Text): Phrases => new Phrases(whole.toJSON().filter((line) => relevant.has(line)));
+  const inSides = written.map(phrasesOf);
+  const inMerged = phrasesOf(merged);
+  const isKeptByBoth = (phrase: string): boolean =>
+    inSides.every((side) => side.count(phrase) > 0) && inSides.some((side) => side.isTelling(phrase));
   return warnings.map((warning) => {
-    const flagged = wordsIn(warning.text);
-    const needed = flagged.words.filter(
-      (word) => flagged.count(word) === inMerged.count(word) && inWritten.every((side) => side.count(word) > 0),
-    );
-    const versions = warning.sides.map(({ text }) => wordsIn(text ?? ''));
-    const isLossy = versions.some((version) => needed.some((word) => version.count(word) === 0));
+    const flagged = new Phrases(warning.text.split('\n'));
+    const needed = flagged.all.filter((each) => isKeptByBoth(each) && flagged.count(each) >= inMerged.count(each));
+    const versions = warning.sides.map(({ text }) => new Phrases(text?.split('\n') ?? []));
+    const isLossy = versions.some((version) => needed.some((phrase) => version.count(phrase) === 0));
     return isLossy ? { ...warning, isCut: true } : warning;
   });
 }
 
-const wordsIn = (text: string): WordBag => WordBag.ofLines(text.split('\n'));
+/** Counts every run of up to `phraseLength` words within a clause. */
+class Phrases {
+  readonly #counts = new Map<string, number>();
+  readonly #telling = new Set<string>();
+
+  constructor(lines: readonly string[]) {
+    for (const clause of lines.flatMap((line) => sentencesOf(line.replace(comma, '; ')))) {
+      const words = clause.trimEnd().split(' ');
+      for (let from = 0; from < words.length; from += 1)
+        for (let length = 1; length <= phraseLength && from + length <= words.length; length += 1) {
+          const phrase = words.slice(from, from + length).join(' ');
+          this.#counts.set(phrase, this.count(phrase) + 1);
+          if (length === phraseLength || length === words.length) this.#telling.add(phrase);
+        }
+    }
+  }
+
+  get all(): string[] {
+    return [...this.#counts.keys()];
+  }
+
+  count(phrase: string): number {
+    return this.#counts.get(phrase) ?? 0;
+  }
+
+  isTelling(phrase: string): boolean {
+    return this.#telling.has(phrase);
+  }
+}

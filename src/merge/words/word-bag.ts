@@ -22,15 +22,11 @@ export class WordBag {
     return new WordBag(lines.flatMap((line) => wordsOf(bodyOf(line))));
   }
 
-  count(word: string): number {
-    return this.#counts.get(word) ?? 0;
-  }
-
   /** Returns the number of words that both bags have. */
   shared(other: WordBag): number {
     if (other.size < this.size) return other.shared(this);
     let shared = 0;
-    for (const [word, count] of this.#counts) shared += Math.min(count, other.count(word));
+    for (const [word, count] of this.#counts) shared += Math.min(count, other.#counts.get(word) ?? 0);
     return shared;
   }
 
@@ -40,7 +36,7 @@ export class WordBag {
   }
 
   without(other: WordBag): WordBag {
-    const left = (word: string, count: number): number => Math.max(0, count - other.count(word));
+    const left = (word: string, count: number): number => Math.max(0, count - (other.#counts.get(word) ?? 0));
     return new WordBag([...this.#counts].flatMap(([word, count]) => Array<string>(left(word, count)).fill(word)));
   }
 }

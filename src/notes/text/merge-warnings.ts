@@ -22,7 +22,7 @@ export interface MergeWarning {
   readonly sides: readonly [MergeWarningSide, MergeWarningSide];
   /**
    * True if neither side can be chosen as a replacement: a text was truncated, warnings were joined or split, or a
-   * side's text lacks words that it has elsewhere.
+   * side's text lacks a phrase that it has elsewhere.
    */
   readonly isCut: boolean;
 }

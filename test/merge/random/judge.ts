@@ -57,13 +57,18 @@ export class Judge {
   }
 }
 
-/** Returns the words that a text loses through a choice, although everyone who wrote it had them. */
+/** Returns the written lines that all writers had, if only within another line, and of which a choice leaves no word. */
 export function lostByChoice(before: string, after: string, written: readonly string[]): string[] {
   const remaining = countWords(after);
-  const ofWriters = written.map(countWords);
-  return [...countWords(before).keys()].filter(
-    (word) => !remaining.has(word) && ofWriters.every((words) => words.has(word)),
-  );
+  const bodies = written
+    .flatMap((text) => text.split('\n'))
+    .map((line) => line.replace(/^(> )?(- (\[.\] )?|#+ )?/, ''));
+  return bodies.filter((body) => {
+    const words = [...countWords(body).keys()];
+    if (words.length === 0 || words.some((word) => remaining.has(word))) return false;
+    const untagged = new RegExp(`(?<!#)${RegExp.escape(body)}`);
+    return [before, ...written].every((text) => untagged.test(text));
+  });
 }
 
 function tagsIn(text: string): string[] {

@@ -129,7 +129,7 @@ class Group {
       for (const side of sides) {
         const after = before.slice(0, from) + (side.text ?? '') + before.slice(from + text.length);
         const lost = lostByChoice(before, after, written);
-        if (lost.length > 0) this.#faults.push(`Lost by choosing a side: ${lost.join(' ')}`);
+        if (lost.length > 0) this.#faults.push(`Lost by choosing a side: ${lost.join(' ⏎ ')}`);
       }
     }
   }
