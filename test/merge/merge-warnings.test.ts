@@ -163,6 +163,7 @@ describe('a line that both sides delete, and whose words they add to different n
 // prettier-ignore
 it.each<[string, Example]>([
   ['English', ['We leave at six.\nBo brings the tent.\nEva cooks.\n\nWe leave keys at the desk. Six come. Eva pays, Dan cooks.', ['{\nBo brings the tent.>}', 'six.{> Bo brings the stove.}'], ['{\nBo brings the tent.>}', '{>Bo brings the map. }Eva']]],
+  ['in other changed lines', ['Bo brings beer.\nBo brings the tent.\nEva cooks.\n\n- [ ] Ask if Bo brings beer\n- [ ] Ask if Eva cooks', ['{\nBo brings the tent.>}', 'beer.{> Bo brings the stove.}', '[{ >x}] Ask if Bo', '[{ >x}] Ask if Eva'], ['{\nBo brings the tent.>}', '{>Bo brings the map. }Eva cooks.']]],
   ['Chinese', ['我们六点出发。\n小王带帐篷。\n小李做饭。\n\n周日六点起床，小李发消息，我们做完早饭再出门。', ['{\n小王带帐篷。>}', '出发。{>小王带炉子。}'], ['{\n小王带帐篷。>}', '{>小王带地图。}小李做']]],
 ])('no choice deletes a sentence that both sides kept, even if its words recur elsewhere: %s', (_name, example) => {
   expect(merged(example).warnings).toMatchObject([{ isCut: true }]);

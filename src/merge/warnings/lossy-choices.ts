@@ -39,20 +39,18 @@ export function withoutLossyChoices<Each extends MergeWarning>(
   });
 }
 
-/** Counts every run of up to `phraseLength` words within a clause. */
+/** Counts every run of up to `phraseLength` words within a clause, and separately each whole clause. */
 class Phrases {
   readonly #counts = new Map<string, number>();
   readonly #telling = new Set<string>();
 
   constructor(lines: readonly string[]) {
     for (const clause of lines.flatMap((line) => sentencesOf(line.replace(comma, '; ')))) {
+      this.#add(`|${clause}|`, true);
       const words = clause.trimEnd().split(' ');
       for (let from = 0; from < words.length; from += 1)
-        for (let length = 1; length <= phraseLength && from + length <= words.length; length += 1) {
-          const phrase = words.slice(from, from + length).join(' ');
-          this.#counts.set(phrase, this.count(phrase) + 1);
-          if (length === phraseLength || length === words.length) this.#telling.add(phrase);
-        }
+        for (let length = 1; length <= phraseLength && from + length <= words.length; length += 1)
+          this.#add(words.slice(from, from + length).join(' '), length === phraseLength || length === words.length);
     }
   }
 
@@ -66,5 +64,10 @@ class Phrases {
 
   isTelling(phrase: string): boolean {
     return this.#telling.has(phrase);
+  }
+
+  #add(phrase: string, isTelling: boolean): void {
+    this.#counts.set(phrase, this.count(phrase) + 1);
+    if (isTelling) this.#telling.add(phrase);
   }
 }
