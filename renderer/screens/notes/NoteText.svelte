@@ -45,8 +45,11 @@
 
   function show(view: EditorView): void {
     const focused = heading.querySelector<HTMLElement>('textarea:focus');
+    // Moving the title in the DOM blurs it, which would rename the note while the user is still typing.
+    const hideBlur = (event: Event): void => event.stopPropagation();
+    heading.addEventListener('blur', hideBlur, { capture: true });
     view.scrollDOM.prepend(heading);
-    // Moving the title in the DOM blurs it, and the user may already be typing.
+    heading.removeEventListener('blur', hideBlur, { capture: true });
     if (focused !== null) focused.focus();
     else if (app.notes.fresh === note && isFocused && !textIsNext) editTitle();
     else if (textIsNext && isFocusFree()) view.focus();

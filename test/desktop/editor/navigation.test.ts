@@ -194,6 +194,19 @@ describe('a writer navigating the app', () => {
     expect(await titles()).toContain('Ide');
   });
 
+  it("can still cancel a title that was half typed when the note's text arrived", async () => {
+    const openText = await app.holdCalls('notes.open');
+    await press('ControlOrMeta+n');
+    await focused('note-title');
+    await app.page.keyboard.type('Half');
+    await openText();
+    await app.page.locator('.cm-scroller [data-testid=note-title]:focus').waitFor();
+    await press('Escape');
+    await app.openNote('Handbook');
+    await expect.poll(titles).not.toContain('Untitled note');
+    expect(await titles()).not.toContain('Half');
+  });
+
   it('opens the Laptops page by clicking the group name, and invites with Enter', async () => {
     await app.get('nav-people').click();
     await app.get('member-card').filter({ hasText: 'Ana' }).waitFor();
