@@ -68,13 +68,17 @@ export const thoroughUnitPaths = ['test/bench/bench', 'test/sync/routing/years']
 /** Needs Firefox and WebKit, whose installation takes longer than the test. */
 export const otherBrowsersFile = 'test/desktop/visitors/visitor-browsers.test.ts';
 /**
- * These would exceed CI's time limit. Its headless tests cover storage problems, network diagnosis, the lab's lessons and
- * the demo. Development mode is not part of the product.
+ * These would exceed CI's time limit. Its headless tests cover storage problems, network diagnosis, backup keys, observers,
+ * own and replaced laptops, the lab's lessons and the demo. Development mode is not part of the product.
  */
 export const thoroughDesktopFiles = [
   otherBrowsersFile,
   'test/desktop/shell/development-mode.test.ts',
   'test/desktop/group/network-page.test.ts',
+  'test/desktop/group/observers.test.ts',
+  'test/desktop/group/own-laptops.test.ts',
+  'test/desktop/group/replace-laptop.test.ts',
+  'test/desktop/notes/backup-keys.test.ts',
   'test/desktop/shell/storage-problems.test.ts',
   'test/desktop/lab/demo.test.ts',
   'test/desktop/lab/lab-page-phone.test.ts',
