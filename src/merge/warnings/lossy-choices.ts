@@ -23,13 +23,14 @@ export function withoutLossyChoices<Each extends MergeWarning>(
   written: PerSide<Text>,
 ): readonly Each[] {
   if (warnings.length === 0) return warnings;
+  // Lines that no side changed and no warning covers cannot lose a phrase, and would only hide a loss.
   const changed = differing([...written, merged].map((whole) => whole.toJSON().map((text) => ({ text })))).flat();
   const relevant = new Set([...changed, ...warnings].flatMap(({ text }) => text.split('\n')));
   const phrasesOf = (whole: Text): Phrases => new Phrases(whole.toJSON().filter((line) => relevant.has(line)));
   const inSides = written.map(phrasesOf);
   const inMerged = phrasesOf(merged);
   const isKeptByBoth = (phrase: string): boolean =>
-    inSides.every((side) => side.count(phrase) > 0) && inSides.some((side) => side.isTelling(phrase));
+    inSides.every((side) => side.count(phrase) > 0) && inSides.some((side) => side.isDistinctive(phrase));
   return warnings.map((warning) => {
     const flagged = new Phrases(warning.text.split('\n'));
     const needed = flagged.all.filter((each) => isKeptByBoth(each) && flagged.count(each) >= inMerged.count(each));
@@ -39,10 +40,13 @@ export function withoutLossyChoices<Each extends MergeWarning>(
   });
 }
 
-/** Counts every run of up to `phraseLength` words within a clause, and separately each whole clause. */
+/**
+ * Counts every run of up to `phraseLength` words within a clause. Each whole clause is also counted separately, so that
+ * `Ask if Eva cooks` is no substitute for `Eva cooks.`
+ */
 class Phrases {
   readonly #counts = new Map<string, number>();
-  readonly #telling = new Set<string>();
+  readonly #distinctive = new Set<string>();
 
   constructor(lines: readonly string[]) {
     for (const clause of lines.flatMap((line) => sentencesOf(line.replace(comma, '; ')))) {
@@ -62,12 +66,12 @@ class Phrases {
     return this.#counts.get(phrase) ?? 0;
   }
 
-  isTelling(phrase: string): boolean {
-    return this.#telling.has(phrase);
+  isDistinctive(phrase: string): boolean {
+    return this.#distinctive.has(phrase);
   }
 
-  #add(phrase: string, isTelling: boolean): void {
+  #add(phrase: string, isDistinctive: boolean): void {
     this.#counts.set(phrase, this.count(phrase) + 1);
-    if (isTelling) this.#telling.add(phrase);
+    if (isDistinctive) this.#distinctive.add(phrase);
   }
 }
