@@ -18,7 +18,7 @@ export const warningsEn = {
   property: 'This line was a property, but ended up outside the properties block.',
   tag: 'This line lost a tag because someone removed that tag from the note.',
   isCut:
-    'Choosing a version here could delete other text. Edit the passage in the note instead. Long versions are shortened, so see the history for the rest.',
+    'You can’t choose a version here, because that could delete other text. Edit the note instead. If a version is cut short, the history has the rest.',
   laterEdits: 'These versions include edits made since the merge.',
   unknown: 'Someone',
   withoutLine: 'Did not have this text',
