@@ -10,7 +10,15 @@ import { output, run, ScriptError } from '../project.ts';
  * and run them on other systems. Testing the installed package needs its dependencies and an X11 or Wayland desktop.
  */
 export type PackagePurpose =
-  'window' | 'tests' | 'lan' | 'release' | 'chinese' | 'browser' | 'other-browsers' | 'x11' | 'wayland';
+  | 'window'
+  | 'tests'
+  | 'lan'
+  | 'release'
+  | 'chinese'
+  | 'browser'
+  | 'other-browsers'
+  | 'x11'
+  | 'wayland';
 
 /** The desktop on which the installed package is tested. */
 export const displayServer = process.env['RAFTPAD_DISPLAY_SERVER'] === 'wayland' ? 'wayland' : 'x11';

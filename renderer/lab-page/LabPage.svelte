@@ -64,7 +64,9 @@
 </script>
 
 <svelte:window onhashchange={openAddress} />
-<svelte:head><title>{t.lab.pageTitle} · Raftpad</title></svelte:head>
+<svelte:head>
+  <title>{t.lab.pageTitle} · Raftpad</title>
+</svelte:head>
 
 <div>
   <Practice {practice} {toast} {copyLink} isHeaderMinor>

@@ -28,9 +28,13 @@
   }
 </script>
 
-<svelte:head><title>{t.lab.played.title} · Raftpad</title></svelte:head>
+<svelte:head>
+  <title>{t.lab.played.title} · Raftpad</title>
+</svelte:head>
 
-{#snippet onlySentence(text: string)}<main><h1>{text}</h1></main>{/snippet}
+{#snippet onlySentence(text: string)}
+  <main><h1>{text}</h1></main>
+{/snippet}
 
 {#await started}
   {@render onlySentence(t.lab.played.starting)}

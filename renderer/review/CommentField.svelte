@@ -78,7 +78,8 @@
     onpaste={pasteIntoField}
     onblur={() => (suggested = null)}
     onpointerdown={() => (suggested = null)}
-    onkeydown={keydown}></textarea>
+    onkeydown={keydown}
+  ></textarea>
 </div>
 {#if suggested !== null}<PeopleSuggestions {id} names={suggested.names} {chosen} onchoose={mention} />{/if}
 {#if action !== null}

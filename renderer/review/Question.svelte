@@ -99,15 +99,11 @@
       {/if}
     </div>
   {/each}
-  {#if neither !== null}<button
-      type="button"
-      class="button"
-      data-decides
-      data-testid={neither.testId}
-      onclick={neither.choose}
-    >
+  {#if neither !== null}
+    <button type="button" class="button" data-decides data-testid={neither.testId} onclick={neither.choose}>
       {neither.label}
-    </button>{/if}
+    </button>
+  {/if}
 </div>
 
 <style>

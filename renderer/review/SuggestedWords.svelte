@@ -48,9 +48,11 @@
   data-testid="suggested-words"
 >
   {#each changes as { from, removed, added }, index (from)}
-    {contextBefore(index)}{#if removed.length > 0}<del>{@render styled(removed)}</del>{/if}{#if added.length > 0}<ins>
+    {contextBefore(index)}{#if removed.length > 0}<del>{@render styled(removed)}</del>{/if}{#if added.length > 0}
+      <ins>
         {@render styled(added)}
-      </ins>{/if}
+      </ins>
+    {/if}
   {/each}{end}
 </p>
 {#if !changesWords}<p class="hint">{t.layoutOnly}</p>{/if}

@@ -14,7 +14,16 @@ import type { EditedNote, Pane, Panes } from './notes/panes.svelte.ts';
 
 /** `missing` is for when too few laptops are online, and `recovered-text` lists recovered text. */
 export type Screen =
-  'notes' | 'for-me' | 'bin' | 'laptops' | 'raft' | 'settings' | 'network' | 'missing' | 'recovered-text' | 'practice';
+  | 'notes'
+  | 'for-me'
+  | 'bin'
+  | 'laptops'
+  | 'raft'
+  | 'settings'
+  | 'network'
+  | 'missing'
+  | 'recovered-text'
+  | 'practice';
 
 /** Screens that open from a message and return to the previous screen. All others return to the notes. */
 const detours: readonly Screen[] = ['network', 'missing', 'recovered-text'];

@@ -3,7 +3,9 @@
   let { text }: { text: string } = $props();
 </script>
 
-{#each text.split('**') as part, index (index)}{#if index % 2 === 1}<strong>{part}</strong>{:else}{part}{/if}{/each}
+{#each text.split('**') as part, index (index)}
+  {#if index % 2 === 1}<strong>{part}</strong>{:else}{part}{/if}
+{/each}
 
 <style>
   strong {

@@ -85,8 +85,13 @@
             {#if line.changedAtMs > 0}<small>{i18n.shortTime(line.changedAtMs)}</small>{/if}
           </span>
           <span class="preview one-line" dir="auto">
-            {#if line.paused}{t.visitorPage.paused.preview}{:else if match === null}{plainPreview(line.preview) ||
-                t.notes.noText}{:else}<MarkedText text={match.context} matches={match.contextMatches} />{/if}
+            {#if line.paused}
+              {t.visitorPage.paused.preview}
+            {:else if match === null}
+              {plainPreview(line.preview) || t.notes.noText}
+            {:else}
+              <MarkedText text={match.context} matches={match.contextMatches} />
+            {/if}
           </span>
           {#if visit.unsent.isHeldIn(line)}
             <span class="unsent" data-testid="unsent-mark">

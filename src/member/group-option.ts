@@ -8,7 +8,8 @@ import type { Member } from './member.ts';
 
 /** The `--join` or `--create` option. A service passes it on every run, so it only takes effect the first time. */
 export type GroupOption =
-  { readonly type: 'join'; readonly link: string } | { readonly type: 'create'; readonly name: string };
+  | { readonly type: 'join'; readonly link: string }
+  | { readonly type: 'create'; readonly name: string };
 
 /** A permanent failure: restarting with the same option would fail again. */
 export class GroupOptionError extends Error {

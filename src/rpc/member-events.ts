@@ -5,7 +5,8 @@ import { Emitter, Throttle } from '../system/emitter.ts';
 import { ApiError, messageOf, PostponedError } from './errors.ts';
 
 export type NoteListChange =
-  { readonly type: 'changed'; readonly notes: readonly NoteId[] } | { readonly type: 'replaced' };
+  | { readonly type: 'changed'; readonly notes: readonly NoteId[] }
+  | { readonly type: 'replaced' };
 
 const statusIntervalMs = 20;
 const busyStatusIntervalMs = 400;

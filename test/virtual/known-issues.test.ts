@@ -172,6 +172,5 @@ describe('a known issue of the history', () => {
     await office.close();
   });
   it.fails('no version repeats a line that one person moved while another changed it offline', () =>
-    expect(texts.filter((text) => /rope.*rope/s.test(text))).toEqual([]),
-  );
+    expect(texts.filter((text) => /rope.*rope/s.test(text))).toEqual([]));
 });

@@ -104,22 +104,20 @@ function footnotesOf({ state, note, nodes, content }: SelectedPart): SelectedPar
 }
 
 function withoutStyleSheet(html: string): string {
-  return (
-    html
-      .replaceAll('<table>', '<table border="1" cellpadding="6" style="border-collapse:collapse">')
-      // Many programs ignore an item's own number.
-      .replace(/<ol(?=(?: dir="\w+")?><li(?: dir="\w+")? value="(\d+)")/g, '<ol start="$1"')
-      .replace(/(?<=<li(?: dir="\w+")?) class="task"/g, ' style="list-style:none"')
-      .replace(/<span class="box">(✓?)<\/span>/g, (_box, tick) => (tick === '' ? '☐ ' : '☑ '))
-      .replace(/<(\/?)(mark|del|details|summary)\b[^>]*>/g, olderTag)
-      .replace(/<p class="callout-title[^"]*"/g, '<p style="font-weight:bold"')
-      .replace(/(?<=<pre>)<small>[^<]*<\/small>/g, '')
-      .replace(/(?<=<div[^<>]* class="footnote">)(<sup>\d*<\/sup> )(<p[^>]*>)/g, '$2$1')
-      .replace(/<pre>.*?<\/pre>|<[^>]*>|(?<=<br>\n) +| {2,}/gs, keptSpaces)
-      .replace(/<(t[dh])\b([^>]*)>(.*?)<\/\1>/gs, spreadsheetCell)
-      // Unwrap a single paragraph, so that it is pasted inline.
-      .replace(/^<p(?: dir="rtl")?>((?:(?!<\/p>).)*)<\/p>\s*$/s, '$1')
-  );
+  return html
+    .replaceAll('<table>', '<table border="1" cellpadding="6" style="border-collapse:collapse">')
+    // Many programs ignore an item's own number.
+    .replace(/<ol(?=(?: dir="\w+")?><li(?: dir="\w+")? value="(\d+)")/g, '<ol start="$1"')
+    .replace(/(?<=<li(?: dir="\w+")?) class="task"/g, ' style="list-style:none"')
+    .replace(/<span class="box">(✓?)<\/span>/g, (_box, tick) => (tick === '' ? '☐ ' : '☑ '))
+    .replace(/<(\/?)(mark|del|details|summary)\b[^>]*>/g, olderTag)
+    .replace(/<p class="callout-title[^"]*"/g, '<p style="font-weight:bold"')
+    .replace(/(?<=<pre>)<small>[^<]*<\/small>/g, '')
+    .replace(/(?<=<div[^<>]* class="footnote">)(<sup>\d*<\/sup> )(<p[^>]*>)/g, '$2$1')
+    .replace(/<pre>.*?<\/pre>|<[^>]*>|(?<=<br>\n) +| {2,}/gs, keptSpaces)
+    .replace(/<(t[dh])\b([^>]*)>(.*?)<\/\1>/gs, spreadsheetCell)
+    // Unwrap a single paragraph, so that it is pasted inline.
+    .replace(/^<p(?: dir="rtl")?>((?:(?!<\/p>).)*)<\/p>\s*$/s, '$1');
 }
 
 /** LibreOffice drops the text of an element that it does not know. */

@@ -31,7 +31,8 @@
 </script>
 
 <section class="pane" data-testid="run" data-step={shown}>
-  {#if hasHeader}<header>
+  {#if hasHeader}
+    <header>
       <h2 class={{ part: onclose === undefined }}>{onclose === undefined ? t.steps : t.title}</h2>
       {#if onclose !== undefined}
         <button
@@ -52,7 +53,8 @@
           {isCut ? t.atOrLater(step, title) : t.at(step, title)}
         </button>
       {/each}
-    </header>{/if}
+    </header>
+  {/if}
   <ol bind:this={list} aria-label={t.steps}>
     {#each steps as step, position (position)}
       {const { number, received, prints } = $derived(step)}
@@ -78,15 +80,19 @@
             {#if !finding.isRepeated && finding.demand !== ''}<p class="demand">{finding.demand}</p>{/if}
           </div>
         {/each}
-        {#if step.faults.length > 0}<p class="note" data-testid="run-faults">
+        {#if step.faults.length > 0}
+          <p class="note" data-testid="run-faults">
             {describeFaultsAfter(step, t).reduce(t.sentences)}
-          </p>{/if}
+          </p>
+        {/if}
         {#if isLastOfNumber && run.calm?.afterStep === number}
           <p class="note">{t.calm(run.calm.servers.map(t.name))}</p>
         {/if}
-        {#if position === steps.length - 1 && run.omittedSteps > 0}<p class="note">
+        {#if position === steps.length - 1 && run.omittedSteps > 0}
+          <p class="note">
             {t.omitted(run.omittedSteps)}
-          </p>{/if}
+          </p>
+        {/if}
       </li>
     {/each}
   </ol>

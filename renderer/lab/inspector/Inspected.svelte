@@ -70,18 +70,20 @@
     {/if}
   {:else if message !== null}
     {const { rpc, because, followsNewerTerm, end, from, to, fate } = $derived(message)}
-    {#if rpc !== undefined}<p class="caption">
+    {#if rpc !== undefined}
+      <p class="caption">
         {rpc.isResponse ? words.response(rpc.name) : words.request(rpc.name)}
-      </p>{/if}
+      </p>
+    {/if}
     <Facts facts={messageFacts(message, t, words)} />
-    {#if rpc?.name === 'AppendEntries' && rpc.isResponse && rpc.fields.length > 2}<p class="hint">
+    {#if rpc?.name === 'AppendEntries' && rpc.isResponse && rpc.fields.length > 2}
+      <p class="hint">
         {t.differences.replies}
-      </p>{/if}
-    {#if because !== undefined}<Outcome
-        caption={words.because(nameOf(from, t))}
-        outcome={because}
-        isTermAdopted={followsNewerTerm}
-      />{/if}
+      </p>
+    {/if}
+    {#if because !== undefined}
+      <Outcome caption={words.because(nameOf(from, t))} outcome={because} isTermAdopted={followsNewerTerm} />
+    {/if}
     {#if end !== null}
       <Outcome caption={words.at(nameOf(to, t))} outcome={end.outcome} isTermAdopted={end.isTermAdopted} />
     {:else if source === 'trace'}

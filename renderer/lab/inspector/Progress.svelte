@@ -9,11 +9,19 @@
 {#if peers.length > 0}
   <table data-testid="lab-progress">
     <thead>
-      <tr><td></td><th scope="col">nextIndex</th><th scope="col">matchIndex</th></tr>
+      <tr>
+        <td></td>
+        <th scope="col">nextIndex</th>
+        <th scope="col">matchIndex</th>
+      </tr>
     </thead>
     <tbody>
       {#each peers as { member, nextIndex, matchIndex } (member)}
-        <tr><th scope="row">{nameOf(member, t)}</th><td>{nextIndex}</td><td>{matchIndex}</td></tr>
+        <tr>
+          <th scope="row">{nameOf(member, t)}</th>
+          <td>{nextIndex}</td>
+          <td>{matchIndex}</td>
+        </tr>
       {/each}
     </tbody>
   </table>

@@ -10,25 +10,40 @@
 <ul class="legend" data-testid="logs-legend">
   {#if legend.hasEntries}
     <li>
-      <svg aria-hidden="true"><path class="box" d="M1 1h9v10H1z" /><path class="commit" d="M12 0v12" /></svg>{t.commit}
+      <svg aria-hidden="true">
+        <path class="box" d="M1 1h9v10H1z" />
+        <path class="commit" d="M12 0v12" />
+      </svg>{t.commit}
     </li>
-    <li><svg aria-hidden="true"><path class="open" d="M1.5 1h10v10h-10z" /></svg>{t.open}</li>
+    <li>
+      <svg aria-hidden="true"><path class="open" d="M1.5 1h10v10h-10z" /></svg>{t.open}
+    </li>
     <li>★ {t['no-op']}</li>
   {/if}
   {#if legend.hasConfigurations}
-    <li><svg aria-hidden="true"><path class="box" d="M3 1h7l3 5-3 5H3L0 6z" /></svg>{t.configuration}</li>
+    <li>
+      <svg aria-hidden="true"><path class="box" d="M3 1h7l3 5-3 5H3L0 6z" /></svg>{t.configuration}
+    </li>
   {/if}
   {#if legend.hasSnapshots}
-    <li><svg aria-hidden="true"><path class="snapshot" d="M0 1h13v10H0z" /></svg>{t.snapshotName}</li>
+    <li>
+      <svg aria-hidden="true"><path class="snapshot" d="M0 1h13v10H0z" /></svg>{t.snapshotName}
+    </li>
   {/if}
   {#if legend.hasProgress && legend.hasEntries}
-    <li><svg aria-hidden="true"><circle class="mark" cx="8" cy="6" r="3" /></svg>{t.match}</li>
+    <li>
+      <svg aria-hidden="true"><circle class="mark" cx="8" cy="6" r="3" /></svg>{t.match}
+    </li>
   {/if}
   {#if legend.hasProgress}
-    <li><svg aria-hidden="true"><path class="mark" d="M8 3l4 6H4z" /></svg>{t.next}</li>
+    <li>
+      <svg aria-hidden="true"><path class="mark" d="M8 3l4 6H4z" /></svg>{t.next}
+    </li>
   {/if}
   {#if hasContradiction}
-    <li><svg aria-hidden="true"><path class="wrong" d="M1.5 1h10v10h-10z" /></svg>{t.contradicted}</li>
+    <li>
+      <svg aria-hidden="true"><path class="wrong" d="M1.5 1h10v10h-10z" /></svg>{t.contradicted}
+    </li>
   {/if}
 </ul>
 

@@ -120,7 +120,8 @@
     <div class="page">
       <header>
         <h1>{words.title} <code title={play.command}>{play.command}</code></h1>
-        {#if isByHand}{#if hasFailedRun}
+        {#if isByHand}
+          {#if hasFailedRun}
             <button type="button" class="button" data-testid="play-failed" onclick={() => void openFailedRun()}>
               <Icon name="warning" size={16} />{words.openFailed}
             </button>
@@ -136,7 +137,8 @@
             onclick={() => play.undo()}
           >
             {words.undo}
-          </button>{/if}
+          </button>
+        {/if}
         <button
           type="button"
           class="button soft"

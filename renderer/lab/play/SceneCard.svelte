@@ -33,9 +33,11 @@
 
 <LessonCard title={words.title(lesson.name)} data-testid="lesson">
   <p class="text">{t.checked.sentences(situation, lesson.stage === 'persistence' ? words.withCrashes : '')}</p>
-  {#if lesson.run !== null && lesson.steps === null}<p class="text" data-testid="lesson-unreached">
+  {#if lesson.run !== null && lesson.steps === null}
+    <p class="text" data-testid="lesson-unreached">
       {words.unreached}
-    </p>{/if}
+    </p>
+  {/if}
   <Prediction
     {question}
     labels={words.answer}
@@ -46,9 +48,11 @@
     <p class="why" data-testid="lesson-why">{why}</p>
   </Prediction>
   <div role="status">
-    {#if isDecided}<p class="result" data-testid="lesson-result" data-result={lesson.result}>
+    {#if isDecided}
+      <p class="result" data-testid="lesson-result" data-result={lesson.result}>
         {words.results[course.isFixed(lesson) ? 'fixed' : lesson.result]}
-      </p>{/if}
+      </p>
+    {/if}
   </div>
   <div class="buttons">
     <button type="button" class="button" data-testid="lesson-close" onclick={() => course.close()}>

@@ -16,13 +16,9 @@
 </script>
 
 <div class="lessons">
-  {#if !course.isConnected}<Banner
-      rank={null}
-      title={words.ended}
-      text={words.endedText}
-      isGrave
-      testId="play-ended"
-    />{/if}
+  {#if !course.isConnected}
+    <Banner rank={null} title={words.ended} text={words.endedText} isGrave testId="play-ended" />
+  {/if}
   {#if lesson === undefined}
     <SceneList {course} />
   {:else}

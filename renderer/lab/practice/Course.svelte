@@ -51,7 +51,8 @@
         <LessonName
           data-testid={isChallenge ? 'lesson-challenge' : 'lesson-bugs'}
           onclick={() =>
-            practice.beginExample({ bug: example?.bug ?? 'half-quorum', mode: isChallenge ? 'challenge' : 'on' })}
+            practice.beginExample({ bug: example?.bug ?? 'half-quorum', mode: isChallenge ? 'challenge' : 'on' })
+          }
         >
           <Icon name={isChallenge ? 'cut' : 'warning'} />{title}
         </LessonName>

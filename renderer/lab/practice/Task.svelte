@@ -64,10 +64,15 @@
 >
   <div class="setting">
     <p class="note" data-testid="lesson-core">
-      {#if practice.hasBug}{t.bugs.on}
-      {:else if extensions.length === 0}{t.extensions.none}
-      {:else if extensions.length === extensionIds.length}{t.extensions.all}
-      {:else}{t.extensions.some(i18n.fullList(extensions))}{/if}
+      {#if practice.hasBug}
+        {t.bugs.on}
+      {:else if extensions.length === 0}
+        {t.extensions.none}
+      {:else if extensions.length === extensionIds.length}
+        {t.extensions.all}
+      {:else}
+        {t.extensions.some(i18n.fullList(extensions))}
+      {/if}
       {#if tasks.length > 1}· {t.taskOf(current.task + 1, tasks.length)}{/if}
     </p>
     {#if extensions.length === 0 && i18n.isTechnical}<Differences />{/if}

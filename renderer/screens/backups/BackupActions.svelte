@@ -108,8 +108,11 @@
 </div>
 {#if chosen === null}<BackupProgress />{/if}
 <div class="outcome" role="status" data-testid="backup-outcome">
-  {#if work.failure !== null}<span class="error">{t.failures[work.failure]}</span> <UpdateOffer after={work.failure} />
-  {:else if done !== null}{words(done)}{/if}
+  {#if work.failure !== null}
+    <span class="error">{t.failures[work.failure]}</span> <UpdateOffer after={work.failure} />
+  {:else if done !== null}
+    {words(done)}
+  {/if}
 </div>
 
 {#if inTheWay !== null}

@@ -17,7 +17,9 @@
     <!-- Keyboard users must be able to scroll the list. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ul tabindex="0">
-      {#each titles as title, position (position)}<li><bdi>{title}</bdi></li>{/each}
+      {#each titles as title, position (position)}
+        <li><bdi>{title}</bdi></li>
+      {/each}
     </ul>
   </details>
 {:else if titles.length > 0}

@@ -109,9 +109,13 @@
               <b><bdi>{nameOfChoice(choice)}</bdi></b>
               <span class="hint">{t.backup.notes(backup.notes)} · {i18n.time(backup.savedAtMs)}</span>
               <span class="plan">
-                {#if backup.isFormer}{words.former}
-                {:else if isDuplicate(backup)}{words.duplicate}
-                {:else}{words.plans[choice.action]}{/if}
+                {#if backup.isFormer}
+                  {words.former}
+                {:else if isDuplicate(backup)}
+                  {words.duplicate}
+                {:else}
+                  {words.plans[choice.action]}
+                {/if}
               </span>
               {#if backup.damaged.length > 0}<span class="warning">{words.laterDamaged}</span>{/if}
             </span>

@@ -77,12 +77,9 @@
     <PeopleHere {note} most={isNarrow ? 2 : 4} />
     {@render children()}
   </div>
-  {#if fitsHistory}<CommandButton
-      id="history"
-      disabled={isUnwritten}
-      aria-expanded={pane.showsHistory}
-      data-testid="history-button"
-    />{/if}
+  {#if fitsHistory}
+    <CommandButton id="history" disabled={isUnwritten} aria-expanded={pane.showsHistory} data-testid="history-button" />
+  {/if}
   {#if !isDeleted}
     <div class="more">
       <Menu label={t.window.more} disabled={isUnwritten} bind:isOpen={isMenuOpen}>

@@ -23,7 +23,9 @@
 
 <div class="says" aria-live="polite">
   {#if phase.type === 'opening'}
-    {#if !wasUnwritten}<div class="opening"><Spinner label={t.notes.opening} /></div>{/if}
+    {#if !wasUnwritten}
+      <div class="opening"><Spinner label={t.notes.opening} /></div>
+    {/if}
   {:else if phase.type === 'reopening'}
     {#if !app.earlyStart.isWaiting}<p class="warn">{t.notes.reopening}</p>{/if}
   {:else if phase.type === 'open' && phase.unsaved !== null}

@@ -126,7 +126,8 @@
     oninput={(event) => app.unsent.keepTitle(note, event.currentTarget.value)}
     onfocus={() => (hasFocus = true)}
     onblur={blurred}
-    onkeydown={keydown}></textarea>
+    onkeydown={keydown}
+  ></textarea>
 </div>
 <div role="status">
   {#if isLeftOver}
@@ -147,7 +148,9 @@
         {t.notes.discardUnsent}
       </button>
     </p>
-  {:else if isTaken}<p class="remark" data-testid="title-taken">{t.organizing.titleTaken}</p>{/if}
+  {:else if isTaken}
+    <p class="remark" data-testid="title-taken">{t.organizing.titleTaken}</p>
+  {/if}
 </div>
 <Failure of={renaming} />
 

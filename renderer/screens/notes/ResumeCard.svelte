@@ -63,9 +63,15 @@
         {#each preview.answer.lines as line, index (index)}
           <li>
             <button type="button" dir="auto" onclick={() => onreveal(line.line)}>
-              {#each partsOf(line) as { text, isAdded }, part (part)}{#if isAdded}<ins>
+              {#each partsOf(line) as { text, isAdded }, part (part)}
+                {#if isAdded}
+                  <ins>
                     {text}
-                  </ins>{:else}{text}{/if}{/each}
+                  </ins>
+                {:else}
+                  {text}
+                {/if}
+              {/each}
             </button>
           </li>
         {/each}

@@ -24,9 +24,9 @@
     data-testid="shared-mark"
     onclick={() => shares.show(links)}
   >
-    <Icon name="phone" size={16} /><span class="one-line">
-      {words}{visitors > 0 ? ' ·' : ''}
-    </span>{#if visitors > 0}{visitors}{/if}
+    <Icon name="phone" size={16} /><span class="one-line">{words}{visitors > 0 ? ' ·' : ''}</span>{#if visitors > 0}
+      {visitors}
+    {/if}
   </button>
 {/if}
 

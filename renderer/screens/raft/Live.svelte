@@ -91,9 +91,7 @@
       </Watched>
       {#if recorder.lags}<p class="lags" role="status" data-testid="live-lags">{t.live.lags}</p>{/if}
     {:else if silence.holds}
-      <p role="alert">
-        {t.live.silent} <button type="button" class="link" onclick={retry}>{t.app.tryAgain}</button>
-      </p>
+      <p role="alert">{t.live.silent} <button type="button" class="link" onclick={retry}>{t.app.tryAgain}</button></p>
     {:else}
       <Spinner label={t.app.loadingShort} />
     {/if}

@@ -13,7 +13,9 @@
     <li>
       <Icon name="phone" size={15} />
       <span>
-        {#if link.scope.type === 'tag'}<b><bdi>#{link.scope.tag}</bdi></b> ·{/if}
+        {#if link.scope.type === 'tag'}
+          <b><bdi>#{link.scope.tag}</bdi></b> ·
+        {/if}
         {#if link.scope.type === 'all'}<b>{t.subjects.all}</b> ·{/if}
         {audienceOf(link)}
       </span>

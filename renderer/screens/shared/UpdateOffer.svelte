@@ -49,9 +49,11 @@
         {t.changes}
       </button>
     {/if}
-    {#if isMac && settings.update?.isInstalled !== true}<span class="hint" data-testid="quit-first">
+    {#if isMac && settings.update?.isInstalled !== true}
+      <span class="hint" data-testid="quit-first">
         {t.quitFirst}
-      </span>{/if}
+      </span>
+    {/if}
   </span>
 {/if}
 

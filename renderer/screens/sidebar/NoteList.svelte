@@ -235,7 +235,9 @@
   </section>
   {#if isChoosing}<SelectionBar onclose={async () => (await reveal(tabStop ?? null))?.focus()} />{/if}
 </div>
-{#if menu !== null}{#key menu}<NoteMenu {...menu} onclose={() => (menu = null)} />{/key}{/if}
+{#if menu !== null}
+  {#key menu}<NoteMenu {...menu} onclose={() => (menu = null)} />{/key}
+{/if}
 
 <style>
   /* The container's height determines the row layout. It includes the selection bar, so that selecting moves no rows. */

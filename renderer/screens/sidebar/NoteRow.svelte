@@ -46,12 +46,9 @@
   {...attributes}
 >
   <strong dir="auto">
-    {#if !isOpen && app.unread.has(line)}<i
-        role="img"
-        aria-label={t.forMe.unread}
-        title={t.forMe.unread}
-        data-testid="unread"
-      ></i>{/if}<MarkedText
+    {#if !isOpen && app.unread.has(line)}
+      <i role="img" aria-label={t.forMe.unread} title={t.forMe.unread} data-testid="unread"></i>
+    {/if}<MarkedText
       text={line.title || t.notes.untitled}
       matches={hit?.line.title === line.title ? hit.titleMatches : []}
     />

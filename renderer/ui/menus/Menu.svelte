@@ -67,9 +67,13 @@
   {disabled}
   data-testid={testId}
 >
-  {#if face === undefined}<Icon name={icon} />{:else}{@render face()}<span class="visually-hidden">
+  {#if face === undefined}
+    <Icon name={icon} />
+  {:else}
+    {@render face()}<span class="visually-hidden">
       {summary}
-    </span>{/if}{text}
+    </span>
+  {/if}{text}
 </button>
 <!-- svelte-ignore a11y_interactive_supports_focus -->
 <div

@@ -32,16 +32,12 @@
 </script>
 
 <span class={['faces', { apart: hasInitials }]}>
-  {#each shown as { member, name, color, initials, offline = false } (member)}<Face
-      {name}
-      {color}
-      {initials}
-      {size}
-      {offline}
-    />{/each}
-  {#if shown.length < total && (shown.length > 0 || people.length === 0)}<span class="more">
-      +{total - shown.length}
-    </span>{/if}
+  {#each shown as { member, name, color, initials, offline = false } (member)}
+    <Face {name} {color} {initials} {size} {offline} />
+  {/each}
+  {#if shown.length < total && (shown.length > 0 || people.length === 0)}
+    <span class="more">+{total - shown.length}</span>
+  {/if}
 </span>
 
 <style>

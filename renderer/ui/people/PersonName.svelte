@@ -9,9 +9,11 @@
 </script>
 
 <span>
-  <bdi class="one-line">{before}</bdi>{after.length > 0 ? label : ''}{#if rest !== ''}<bdi class="one-line rest">
+  <bdi class="one-line">{before}</bdi>{after.length > 0 ? label : ''}{#if rest !== ''}
+    <bdi class="one-line rest">
       {rest}
-    </bdi>{/if}
+    </bdi>
+  {/if}
 </span>
 
 <style>

@@ -11,12 +11,9 @@
   const slow = new DelayedFlag(() => photos.isAdding, 2_000);
 </script>
 
-{#if slow.holds && photos.problems.length === 0}<Banner
-    rank="photos"
-    title={t.visitorPage.photo.keepOpen}
-    isNews
-    testId="photo-pending"
-  />{/if}
+{#if slow.holds && photos.problems.length === 0}
+  <Banner rank="photos" title={t.visitorPage.photo.keepOpen} isNews testId="photo-pending" />
+{/if}
 {#if photos.problems.length > 0}
   <div class="problems">
     <Banner rank="photos" title={photos.problems.join('\n')} testId="photo-problems">

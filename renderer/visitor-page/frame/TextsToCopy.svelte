@@ -41,7 +41,8 @@
       aria-label={t.visitorPage.unsent.title}
       data-testid="text-to-copy"
       value={joined}
-      bind:this={field}></textarea>
+      bind:this={field}
+    ></textarea>
     <button type="button" class="button soft" data-testid="copy-text" onclick={copy}>
       {copied === joined ? t.app.copied : t.app.copy}
     </button>

@@ -14,7 +14,13 @@ import { connectToHost } from './connect-to-host.ts';
  * can't confirm that.
  */
 export type HostConnectionState =
-  'connecting' | 'connected' | 'unreachable' | 'overdue' | 'full' | 'ended' | 'replaced';
+  | 'connecting'
+  | 'connected'
+  | 'unreachable'
+  | 'overdue'
+  | 'full'
+  | 'ended'
+  | 'replaced';
 
 const retryMs = 1_500;
 

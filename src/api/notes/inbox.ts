@@ -104,7 +104,7 @@ export type InboxDeletion = InboxLine & {
 } & (
     | /** The note is in the bin. A `moved` one continues in another group. */
       { readonly type: 'deleted' | 'moved'; readonly note: string; readonly title: string }
-      /** All notes that one member has erased. Their titles are gone too. */
+    /** All notes that one member has erased. Their titles are gone too. */
     | { readonly type: 'erased'; readonly notes: readonly string[] }
     /** The user erased the one note in `notes`. Someone has added their version of it as `note`, and `origin` is its last change. */
     | { readonly type: 'rescued'; readonly notes: readonly string[]; readonly note: string; readonly title: string }

@@ -14,7 +14,8 @@ export interface MemberAddresses {
 }
 
 export type Payload<Command> =
-  { readonly type: 'command'; readonly command: Command; readonly key: string | undefined } | MemberAddresses;
+  | { readonly type: 'command'; readonly command: Command; readonly key: string | undefined }
+  | MemberAddresses;
 
 const kinds = { command: 0, keyedCommand: 1, addresses: 2 } as const;
 const commandHead = Buffer.of(kinds.command);

@@ -157,7 +157,8 @@ export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<vo
 
 /** The cluster that the user chose, either from the nearby list or by a laptop's address. */
 export type JoinTarget =
-  { readonly clusterId: string; readonly epoch?: number | undefined } | { readonly address: string };
+  | { readonly clusterId: string; readonly epoch?: number | undefined }
+  | { readonly address: string };
 
 const helloTimeoutMs = 10_000;
 

@@ -8,7 +8,9 @@ import { type Approval, pause } from '../joining/join-by-request.ts';
 
 /** In a removal that ends a repair, `by` is a name. */
 export type RepairOutcome =
-  { readonly type: 'approved'; readonly approval: Approval } | RemovalRecord | { readonly type: 'cancelled' };
+  | { readonly type: 'approved'; readonly approval: Approval }
+  | RemovalRecord
+  | { readonly type: 'cancelled' };
 
 interface RepairTarget {
   readonly clusterId: string;

@@ -8,7 +8,8 @@ export interface Splice {
   readonly insert: string;
 }
 export type SplicesResult =
-  { readonly type: 'changes'; readonly changes: ChangeSet } | { readonly type: 'invalid'; readonly message: string };
+  | { readonly type: 'changes'; readonly changes: ChangeSet }
+  | { readonly type: 'invalid'; readonly message: string };
 
 /**
  * Converts a script's splices to a change set. Splices must be in ascending order without overlap. Line breaks are

@@ -52,10 +52,10 @@ export type DraftMessage =
 export type NoteMessage = { readonly note: NoteId } & (
   | /** Asks for the receiver's version. `isWhole`: the sender could not read a delta. */
     { readonly type: 'want'; readonly isWhole: boolean }
-    /**
-     * A version, delta-encoded against `base`, the note's previous version on this link. If `follows` is set, the
-     * sequencer has replaced that version with this one, and rejects any edits it has not yet ordered.
-     */
+  /**
+   * A version, delta-encoded against `base`, the note's previous version on this link. If `follows` is set, the
+   * sequencer has replaced that version with this one, and rejects any edits it has not yet ordered.
+   */
   | {
       readonly type: 'version';
       readonly base: VersionId | null;

@@ -9,7 +9,12 @@ import type { KillStatistics, Situation } from './kill-statistics.ts';
 
 /** An activity of a member that other processes can observe. */
 export type Activity =
-  'start' | 'acknowledged' | 'snapshot-written' | 'snapshot-received' | 'segment-created' | 'segment-deleted';
+  | 'start'
+  | 'acknowledged'
+  | 'snapshot-written'
+  | 'snapshot-received'
+  | 'segment-created'
+  | 'segment-deleted';
 
 /** Notices and phases that a crash must never cause. */
 const unexpected: ReadonlySet<string> = new Set(['edit-lost', 'set-aside', 'repaired', 'repairing', 'read-only']);

@@ -54,7 +54,8 @@
       data-testid="entered-key"
       bind:value={typed}
       oninput={() => (problem = null)}
-      onkeydown={keydown}></textarea>
+      onkeydown={keydown}
+    ></textarea>
     {#if problem !== null}<p class="error" role="alert" data-testid="key-problem">{t[problem]}</p>{/if}
   </div>
   {#if question.maySkip}

@@ -89,8 +89,9 @@
       />
       {#if format !== 'markdown'}
         <label>
-          <input type="checkbox" class="tick-box" bind:checked={hasComments} data-testid="export-comments" />{i18n
-            .messages.comments.inExport}
+          <input type="checkbox" class="tick-box" bind:checked={hasComments} data-testid="export-comments" />{
+            i18n.messages.comments.inExport
+          }
         </label>
       {/if}
     </div>

@@ -15,9 +15,7 @@
 
 {#if items.length > 0}
   <details class="fold" bind:open>
-    <summary>
-      <Icon name={icon} /><span>{label}</span>{i18n.number(items.length)}<Icon name="turn" size={16} />
-    </summary>
+    <summary><Icon name={icon} /><span>{label}</span>{i18n.number(items.length)}<Icon name="turn" size={16} /></summary>
     <div class="inside">
       {#if open}<FileList {label} {items} />{/if}
     </div>

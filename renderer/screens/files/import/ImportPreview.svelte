@@ -75,9 +75,11 @@
       <Spinner label={t.app.loadingShort} />
     {:else}
       <p>{hasNotes ? t.backup.importText(app.member.cluster?.name ?? '') : t.files.noMarkdown}</p>
-      {#if preview.otherFiles > 0}<p>
+      {#if preview.otherFiles > 0}
+        <p>
           {hasNotes ? t.files.previewFiles(preview.otherFiles) : t.files.convertFirst}
-        </p>{/if}
+        </p>
+      {/if}
       {#if preview.samples.length > 0 || encoding !== undefined || hasOnlyNuls}
         <EncodingChoice samples={preview.samples} {encoding} onchoose={choose} />
       {/if}

@@ -12,7 +12,12 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section tabindex="0" aria-label={t.review.differences} data-testid="review-differences">
   <table>
-    <thead><tr><th>{t.review.inNote}</th><th>{t.review.inFile}</th></tr></thead>
+    <thead>
+      <tr>
+        <th>{t.review.inNote}</th>
+        <th>{t.review.inFile}</th>
+      </tr>
+    </thead>
     <tbody>
       {#each report.differences as { prefix, note, file, suffix }, index (index)}
         <tr>

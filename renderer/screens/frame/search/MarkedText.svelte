@@ -6,9 +6,15 @@
   let { text, matches }: { text: string; matches: readonly MatchRange[] } = $props();
 </script>
 
-{#each splitByMatches(text, matches) as part, index (index)}{#if part.isMatch}<mark>
+{#each splitByMatches(text, matches) as part, index (index)}
+  {#if part.isMatch}
+    <mark>
       {part.text}
-    </mark>{:else}{part.text}{/if}{/each}
+    </mark>
+  {:else}
+    {part.text}
+  {/if}
+{/each}
 
 <style>
   mark {

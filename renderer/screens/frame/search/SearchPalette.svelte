@@ -169,10 +169,14 @@
   >
     <Icon name="note" />
     <b><MarkedText text={line.title || t.notes.untitled} matches={titleMatches} /></b>
-    {#if line.changedAtMs > 0}<time>
+    {#if line.changedAtMs > 0}
+      <time>
         {i18n.isJustNow(line.changedAtMs) ? t.window.now : i18n.shortTime(line.changedAtMs)}
-      </time>{/if}
-    {#if context !== ''}<span><MarkedText text={context} matches={match?.contextMatches ?? []} /></span>{/if}
+      </time>
+    {/if}
+    {#if context !== ''}
+      <span><MarkedText text={context} matches={match?.contextMatches ?? []} /></span>
+    {/if}
   </div>
 {/snippet}
 

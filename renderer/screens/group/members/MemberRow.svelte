@@ -88,8 +88,11 @@
     </span>
   {/if}
   {#if member.differs}<span class="warn" data-testid="member-differs">{t.cluster.differs}</span>{/if}
-  {#if member.disk === 'full'}<span class="warn" data-testid="member-disk">{t.cluster.diskFull}</span>
-  {:else if member.disk === 'low'}<span data-testid="member-disk">{t.cluster.diskLow}</span>{/if}
+  {#if member.disk === 'full'}
+    <span class="warn" data-testid="member-disk">{t.cluster.diskFull}</span>
+  {:else if member.disk === 'low'}
+    <span data-testid="member-disk">{t.cluster.diskLow}</span>
+  {/if}
   <Fingerprint of={member} />
 {/snippet}
 

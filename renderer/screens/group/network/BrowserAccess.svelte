@@ -26,7 +26,9 @@
         <p>{t.diagnosis.works(visitors)}</p>
       {:else}
         <p>{t.obstacles(shares.port)}</p>
-        {#if ownFirewall !== undefined}<div class="pane"><CommandLine line={ownFirewall} /></div>{/if}
+        {#if ownFirewall !== undefined}
+          <div class="pane"><CommandLine line={ownFirewall} /></div>
+        {/if}
       {/if}
     {/if}
   </section>

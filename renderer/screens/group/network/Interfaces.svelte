@@ -40,8 +40,11 @@
           {#each line.addresses as address (address.address)}
             <span>
               <code>{address.address}/{address.prefixBits}</code>
-              {#if address.isListening}<small>{t.listens}</small>
-              {:else if address.isLinkLocal}<small>{t.linkLocal}</small>{/if}
+              {#if address.isListening}
+                <small>{t.listens}</small>
+              {:else if address.isLinkLocal}
+                <small>{t.linkLocal}</small>
+              {/if}
             </span>
           {:else}
             <small>{t.noAddress}</small>

@@ -66,10 +66,13 @@
     {#if peer.foreign !== null}
       <span class="warn" data-testid="peer-foreign">{words.foreign[peer.foreign]}</span>
     {:else if peer.appVersion !== null}
-      {#if peer.appVersion === ownVersion}<span>{words.version(peer.appVersion)}</span>
-      {:else}<span class="warn" data-testid="peer-version">
+      {#if peer.appVersion === ownVersion}
+        <span>{words.version(peer.appVersion)}</span>
+      {:else}
+        <span class="warn" data-testid="peer-version">
           {words.versionDiffers(peer.appVersion, ownVersion)}
-        </span>{/if}
+        </span>
+      {/if}
     {/if}
   </p>
   <Failure of={{ failure }} />

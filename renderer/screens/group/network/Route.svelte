@@ -11,7 +11,9 @@
 
 <!-- Decorative: the heading below gives the same information. -->
 <div class="route" aria-hidden="true">
-  <div class="stop reached"><span><Icon name="laptop" size={24} /></span>{t.thisLaptop}</div>
+  <div class="stop reached">
+    <span><Icon name="laptop" size={24} /></span>{t.thisLaptop}
+  </div>
   <i class={toNetwork}></i>
   <div class={['stop', { reached: toNetwork === 'works' }]}>
     <span><Icon name="network" size={24} /></span>{t.network}

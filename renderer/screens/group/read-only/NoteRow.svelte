@@ -30,7 +30,9 @@
       {const waiting = $derived(shown.filter(({ waits }) => waits).map(({ text }) => text))}
       {#if waiting.length > 0}<p class="hint" data-testid="text-waiting">{t.copies.textWaiting}</p>{/if}
       <div class="text" data-testid="read-only-text">
-        {#each shown as { text, waits }, index (index)}{#if waits}<mark>{text}</mark>{:else}{text}{/if}{/each}
+        {#each shown as { text, waits }, index (index)}
+          {#if waits}<mark>{text}</mark>{:else}{text}{/if}
+        {/each}
       </div>
       <div class="actions">
         {#if note.text !== ''}<CopyButton text={note.text} label={t.copies.copyText} />{/if}

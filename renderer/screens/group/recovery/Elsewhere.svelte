@@ -35,9 +35,11 @@
       </p>
     {/if}
     <p class="lead">{words.goOverText}</p>
-    {#if cluster.leader !== null && elsewhere.type !== 'original'}<p class="warn" data-testid="still-works">
+    {#if cluster.leader !== null && elsewhere.type !== 'original'}
+      <p class="warn" data-testid="still-works">
         {words.stillWorks}
-      </p>{/if}
+      </p>
+    {/if}
     {#if i18n.isTechnical}
       <dl class="facts">
         {#each elsewhere.laptops as laptop (laptop.member)}

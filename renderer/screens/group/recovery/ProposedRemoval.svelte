@@ -19,9 +19,11 @@
 <Banner
   rank="removal"
   title={words.title(name)}
-  text={deciding.failure === null
-    ? `${words.text(name, by)} ${invitesEndSentence(app.member.status)}`.trim()
-    : t.failures[deciding.failure]}
+  text={
+    deciding.failure === null
+      ? `${words.text(name, by)} ${invitesEndSentence(app.member.status)}`.trim()
+      : t.failures[deciding.failure]
+  }
   testId="proposed-removal"
   type="removal"
 >

@@ -40,9 +40,11 @@
 <section role="alert" data-testid={phase.type}>
   <h1 class="title">{words.title}</h1>
   <p class="lead">{words.text}</p>
-  {#if phase.type === 'invite-failed' && phase.reason === 'other-version'}<p>
+  {#if phase.type === 'invite-failed' && phase.reason === 'other-version'}
+    <p>
       <UpdateOffer colleague={phase.inviter} />
-    </p>{/if}
+    </p>
+  {/if}
   <Failure of={dismiss} />
   <button
     type="button"

@@ -29,7 +29,12 @@
     <Repairing {phase} cluster={status.cluster} />
   {:else if phase.type === 'rejoining'}
     <Rejoining {phase} cluster={status.cluster} />
-  {:else if phase.type === 'refused' || phase.type === 'join-failed' || phase.type === 'invite-failed' || ('copy' in phase && phase.copy === null)}
+  {:else if
+    phase.type === 'refused' ||
+    phase.type === 'join-failed' ||
+    phase.type === 'invite-failed' ||
+    ('copy' in phase && phase.copy === null)
+  }
     <Outcome {phase} />
   {:else if app.restore.isShown}
     {#await import('./RestoreSteps.svelte') then { default: RestoreSteps }}<RestoreSteps />{/await}

@@ -63,13 +63,15 @@
         onkeydown={(event) => void keydown(event, place)}
       >
         <span class="faces">
-          {#each distinctAuthors(authors).slice(0, 2) as author, i (i)}<Face
+          {#each distinctAuthors(authors).slice(0, 2) as author, i (i)}
+            <Face
               name={authorName(author)}
               isVisitor={author.visitor !== undefined}
               color={app.member.colorOf(author.member, author.name)}
               initials={app.member.initialsOf(author.member, author.name)}
               size={22}
-            />{/each}
+            />
+          {/each}
         </span>
         <b title={i18n.fullList(authors.map(authorWithHost))}><PersonName name={authorNames(version, app.member)} /></b>
         {#if atMs > 0}<time>{i18n.isJustNow(atMs) ? t.window.now : i18n.timeOfDay(atMs)}</time>{/if}

@@ -90,9 +90,11 @@
 
 <div class="place">
   <p role="status" data-testid="cursor-author">
-    {#if author !== null && author.color !== null}<span aria-hidden="true">
+    {#if author !== null && author.color !== null}
+      <span aria-hidden="true">
         <Face name={author.name} color={author.color} initials={author.initials} size={20} />
-      </span>{/if}
+      </span>
+    {/if}
     {sentence}
   </p>
   <button

@@ -133,9 +133,11 @@
       {#if isOpen}
         <SaveDetails
           {status}
-          change={hasUnconfirmed || hasUnpublished
-            ? { changedIndex: change.changedIndex, waiting: true, draftHolders: null }
-            : change}
+          change={
+            hasUnconfirmed || hasUnpublished
+              ? { changedIndex: change.changedIndex, waiting: true, draftHolders: null }
+              : change
+          }
           explanation={t.explanations[explanation(cluster)]}
           files={app.attachments.namesIn(noteText())}
           onchoose={() => document.getElementById(id)?.hidePopover()}

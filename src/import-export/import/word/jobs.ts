@@ -27,7 +27,8 @@ export interface WordResults {
 }
 
 export type WordJobResponse<Type extends WordJob['type'] = WordJob['type']> =
-  { readonly result: WordResults[Type] } | { readonly code: ErrorCode; readonly message: string };
+  | { readonly result: WordResults[Type] }
+  | { readonly code: ErrorCode; readonly message: string };
 
 const messages = {
   'word-protected':

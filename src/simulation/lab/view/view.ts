@@ -170,7 +170,10 @@ export interface Rpc {
 
 export type RpcField = Readonly<
   { name: string } & (
-    { value: number | boolean | string } | { member: number } | { entries: readonly EntryView[] } | { group: GroupView }
+    | { value: number | boolean | string }
+    | { member: number }
+    | { entries: readonly EntryView[] }
+    | { group: GroupView }
   )
 >;
 
