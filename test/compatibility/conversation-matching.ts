@@ -12,8 +12,8 @@ const varying =
  * be empty.
  */
 const loose = /^(network|metrics|trace)\.|\.(addresses|urls|disk|matchIndex|awaySinceMs|steps|missing\.sinceMs)$/;
-/** These fields describe work in the background, which may have finished earlier than in the recording. */
-const passing = /\.cluster\.purge$/;
+/** A snapshot removes these fields, and it may have been taken earlier than in the recording. */
+const passing = /\.cluster\.purge$|^notes\.list\.notes\.touchedIndex$/;
 /** These lists have no fixed order, or may contain further items. */
 const unordered = /\.(members|people|missing|former|texts|entries)$|^notes\.notes$/;
 

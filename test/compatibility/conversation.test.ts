@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { invitationLine, readInvitation } from '../../src/lifecycle/joining/join-by-invite.ts';
-import { breaks, withoutExpiry } from './conversation-breaks.ts';
+import { breaks } from './conversation-breaks.ts';
 import { ValueMatcher } from './conversation-matching.ts';
 import { readConversation, readInvite, ConversationMembers, type Json, type Step } from './conversation-steps.ts';
 import { fixturePath } from './support/fixtures.ts';
@@ -33,7 +33,9 @@ it(`a program written for ${lastRelease} gets the same responses and events, exc
 // The conversion of a 0.1 group revokes its invites.
 it.each(releaseNames.slice(1))('an invite link from %s can be read', async (release) => {
   const { link, description } = await readInvite(fixturePath(release));
-  expect(invitationLine(readInvitation(link), null)).toMatchObject(withoutExpiry(description));
+  // Up to 0.10, the description also said when the invite expires.
+  const fields = Object.entries(description).filter(([name]) => name !== 'expiresAtMs' && name !== 'expired');
+  expect(invitationLine(readInvitation(link), null)).toMatchObject(Object.fromEntries(fields));
 });
 
 async function replay(step: Step, room: ConversationMembers, matching: ValueMatcher): Promise<void> {

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { MemberStatus, Params } from '../../src/api/contract.ts';
+import { backupKey } from '../support/backup-keys.ts';
 import { png } from '../support/members/images.ts';
 import { reviewed, saveWordFile } from '../word/support/reviewed.ts';
 import { Recorder } from './conversation-recorder.ts';
@@ -39,6 +40,8 @@ export async function recordConversation(checkout: string, folder: string): Prom
     await leave(talk, bo.member, folder);
     await recoverText(talk, backup);
     await startAfterDamage(talk);
+    await replaceLaptop(talk);
+    await useDays(talk);
     const uncovered = talk.uncovered();
     if (uncovered.length > 0) throw new Error(`Add steps to conversation.ts for: ${uncovered.join(', ')}`);
     await writeConversation(folder, talk.steps);
@@ -59,6 +62,8 @@ const inPhase =
   (type: MemberStatus['phase']['type']) =>
   ({ phase }: MemberStatus): boolean =>
     phase.type === type;
+
+const lostMajority = ({ cluster }: MemberStatus): boolean => (cluster?.lostMajority ?? null) !== null;
 
 const insert = (note: string, text: string) => ({ note, splices: [{ from: 0, to: 0, insert: text }], committed: true });
 
@@ -234,6 +239,9 @@ async function useFiles(talk: Recorder, files: string, backup: string): Promise<
   await talk.call('Ana', 'backup.inspect', { path: backup });
   await talk.call('Ana', 'backup.scan', { path: await talk.folder() });
   await talk.fails('Ana', 'backup.now', {}, 'refused');
+  await talk.fails('Ana', 'backup.listUnused', {}, 'refused');
+  await talk.fails('Ana', 'backup.deleteUnused', { id: 'Raftpad 5f0c91ab' }, 'refused');
+  await talk.call('Ana', 'backup.unlock', { key: backupKey });
   await talk.call('Ana', 'backup.recover', { path: backup });
   await talk.call('Ana', 'backup.compare', { path: backup });
   await talk.call('Ana', 'backup.read', { path: backup, note: plan });
@@ -268,6 +276,8 @@ async function useFiles(talk: Recorder, files: string, backup: string): Promise<
   await talk.event('Ana', 'files');
   await talk.call('Ana', 'files.list', {});
   await talk.call('Ana', 'files.check', { name: offer.name });
+  await talk.call('Ana', 'files.holders', { names: [offer.name] });
+  await talk.call('Ana', 'files.onlyHere', {});
 
   await talk.call('Ana', 'files.read', { name: offer.name });
   await talk.call('Ana', 'files.space', {});
@@ -335,7 +345,6 @@ async function manageVotes(talk: Recorder): Promise<void> {
 
 /** Bo recovers alone while Ana holds text that only she has. Then she rejoins. */
 async function loseMajority(talk: Recorder, bo: string): Promise<void> {
-  const lostMajority = ({ cluster }: MemberStatus): boolean => (cluster?.lostMajority ?? null) !== null;
   await talk.fails('Bo', 'recover', { clusterName, lost: [] }, 'refused');
   await talk.call('Bo', 'notes.list', { linearizable: true });
   await talk.kill('Bo');
@@ -421,4 +430,35 @@ async function startAfterDamage(talk: Recorder): Promise<void> {
   await talk.until('Bo', allVote(1));
   await talk.call('Bo', 'notes.read', { note: plan });
   await talk.call('Bo', 'unplug', {});
+}
+
+/** Dee's laptop is lost from a group of two, and Chen lets her new one in. */
+async function replaceLaptop(talk: Recorder): Promise<void> {
+  const { address } = await talk.start('Chen');
+  await talk.call('Chen', 'create', { clusterName: 'Office' });
+  await talk.call('Chen', 'setLabel', { label: 'Desk' });
+  await talk.call('Chen', 'showNames', {});
+  await talk.call('Chen', 'dismissReminder', {});
+  await talk.until('Chen', allVote(1));
+  const { link } = await talk.call('Chen', 'createInvite', {});
+  const { member: lost } = await talk.start('Dee');
+  await talk.call('Dee', 'joinByInvite', { link, name: 'Dee' });
+  await talk.until('Chen', allVote(2));
+  await talk.kill('Dee');
+  await talk.until('Chen', lostMajority);
+
+  const { member } = await talk.start('Spare');
+  await talk.call('Spare', 'requestJoin', { address, name: 'Dee', lostLaptop: {} });
+  const { joinRequests } = await talk.until('Chen', (status) => status.joinRequests.length === 1);
+  await talk.call('Chen', 'approveReplacement', { member, code: joinRequests[0]!.code, lost });
+  await talk.until('Spare', allVote(2));
+  await talk.call('Spare', 'reportOldLaptop', { tag: '5f0c91ab', isLost: true });
+}
+
+async function useDays(talk: Recorder): Promise<void> {
+  const date = '2027-01-08';
+  await talk.call('Chen', 'notes.day', { date });
+  await talk.call('Chen', 'notes.startDay', { date });
+  await talk.call('Chen', 'notes.day', { date });
+  await talk.call('Chen', 'notes.days', {});
 }

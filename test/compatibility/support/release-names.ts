@@ -10,6 +10,7 @@ const commits: ReadonlyMap<string, string> = new Map([
   ['0.8', '7687124'],
   ['0.9', '98f2a95'],
   ['0.10', 'd2bb5b7'],
+  ['0.11', '29eec7e'],
 ]);
 
 /** Oldest first. */

@@ -10,7 +10,7 @@ import { addressOf, Laptops } from '../../support/members/harness.ts';
 import { expectSameNotes, longTimeout, notesOf, writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
 import { isAfter, lastOutdatedRelease } from '../support/release-names.ts';
-import { describeReleases, outdatedReleases } from './chosen-releases.ts';
+import { describeReleases, outdatedReleases, syncingReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
 
 type Name = 'Ana' | 'Bo' | 'Chen' | 'Guest' | 'Dan';
@@ -140,6 +140,50 @@ describeReleases(outdatedReleases, 'A rolling update from %s', (release) => {
     });
   });
 });
+
+describeReleases(syncingReleases, 'A group that mixes %s with this version', (release) => {
+  let bundle: string;
+  beforeAll(async () => void (bundle = await memberOfRelease(release)), buildTimeoutMs);
+
+  it('commits, merges and admits laptops, whichever version leads', async () => {
+    const group: Group = new UpdatingGroup(laptops, bundle);
+    await group.create(founders);
+    const plan = await SharedPlan.create(group);
+    const commitUnder = async (leader: Name): Promise<void> => {
+      await group.settle(...founders);
+      await group.makeLeader(leader);
+      for (const name of founders) await plan.commit(name);
+    };
+
+    await step('Ana updates while she and Bo have unsent work', async () => {
+      await group.settle(...founders);
+      await group.kill('Bo', 'Chen');
+      await plan.write('Ana');
+      await group.kill('Ana');
+      await group.start('Bo', 'released');
+      await plan.write('Bo');
+      await group.start('Ana', 'present');
+      await group.start('Chen', 'released');
+    });
+    await step('the release leads', () => commitUnder('Bo'));
+    await step('this version leads', () => commitUnder('Ana'));
+
+    await step('each version admits a newcomer that runs the other', async () => {
+      await (await group.add('Dan', 'present')).call('joinByInvite', await linkFrom(group, 'Bo'));
+      await (await group.add('Guest', 'released')).call('joinByInvite', await linkFrom(group, 'Ana'));
+      const everyone = [...founders, 'Dan', 'Guest'] as const;
+      await group.settle(...everyone);
+      await group.expectAgreement(...everyone);
+      await expectSameNotes(everyone.map((name) => group.on(name)));
+      await plan.expectEveryLineOnce();
+    });
+  });
+});
+
+async function linkFrom(group: Group, host: Name): Promise<{ link: string }> {
+  const { link } = await group.on(host).call('createInvite', {});
+  return { link };
+}
 
 /** A note in which each person adds lines under their own heading. */
 class SharedPlan {

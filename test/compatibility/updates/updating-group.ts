@@ -1,7 +1,13 @@
 import path from 'node:path';
 import { expect } from 'vitest';
 import type { ClusterStatus } from '../../../src/api/contract.ts';
-import { addressOf, type Laptops, type MemberOptions, type MemberProcess } from '../../support/members/harness.ts';
+import {
+  addressOf,
+  idOf,
+  type Laptops,
+  type MemberOptions,
+  type MemberProcess,
+} from '../../support/members/harness.ts';
 import { buildRelease } from '../support/build-release.ts';
 
 export type Version = 'released' | 'present';
@@ -63,6 +69,16 @@ export class UpdatingGroup<Name extends string> {
       await member.call('notes.list', { linearizable: true, timeoutMs: 60_000 });
       await member.until('nothing waits', ({ waitingEdits }) => waitingEdits === 0, 60_000);
     }
+  }
+
+  /** Keeps asking, because on a busy machine a transfer can time out, or be undone by an election. */
+  async makeLeader(name: Name): Promise<void> {
+    const to = idOf(this.on(name));
+    const leader = async (): Promise<string | null> => {
+      if ((await this.clusterOn(name)).leader !== to) await this.on(name).call('handOver', { to });
+      return (await this.clusterOn(name)).leader;
+    };
+    await expect.poll(leader).toBe(to);
   }
 
   /** Waits for a new digest comparison, and checks that no laptop has ever raised an alarm. */
