@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { sharedOptions } from './test/support/shared-options.ts';
-import { SlowFoldersFirst } from './test/support/slow-folders-first.ts';
 
 export default defineConfig({
   test: {
@@ -16,7 +15,6 @@ export default defineConfig({
     isolate: false,
     // The tests wait most of the time, so three workers are useful even on two cores.
     maxWorkers: Math.max(3, availableParallelism() - 1),
-    sequence: { sequencer: SlowFoldersFirst },
     // `npm run coverage` measures the unit tests of `src/raft`, without the simulator.
     coverage: {
       provider: 'v8',

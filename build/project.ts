@@ -1,5 +1,5 @@
 /** Project paths and versions, and helpers for running programs from scripts. */
-import { spawn, type SpawnOptions } from 'node:child_process';
+import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -13,10 +13,12 @@ export const outputDirectory = path.join(projectDirectory, 'out');
 
 const packageSchema = z.object({
   version: z.string(),
+  scripts: z.record(z.string(), z.string()),
   devDependencies: z.object({ electron: z.string() }),
 });
 const packageJson = packageSchema.parse(JSON.parse(readFileSync(path.join(projectDirectory, 'package.json'), 'utf8')));
 export const appVersion = packageJson.version;
+export const packageScripts = packageJson.scripts;
 /** The Electron version that the installers ship. */
 export const pinnedElectronVersion = packageJson.devDependencies.electron;
 
@@ -53,10 +55,7 @@ export async function runScript(main: () => Promise<number>): Promise<void> {
 export function run(command: string, args: readonly string[], options: SpawnOptions = {}): Promise<number> {
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { stdio: 'inherit', cwd: projectDirectory, ...options });
-    const pass = (signal: NodeJS.Signals): void => {
-      // Windows already sends Ctrl+C to every process in the console, and `kill` would terminate the child abruptly.
-      if (process.platform !== 'win32') child.kill(signal);
-    };
+    const pass = forwardSignalTo(child);
     process.on('SIGINT', pass).on('SIGTERM', pass);
     const done = (): void => void process.off('SIGINT', pass).off('SIGTERM', pass);
     child.once('error', (error) => {
@@ -65,9 +64,22 @@ export function run(command: string, args: readonly string[], options: SpawnOpti
     });
     child.once('exit', (code, signal) => {
       done();
-      resolve(code ?? 128 + (signal === null ? 0 : os.constants.signals[signal]));
+      resolve(exitStatus(code, signal));
     });
   });
+}
+
+/** Returns a listener for SIGINT and SIGTERM. */
+export function forwardSignalTo(child: ChildProcess): (signal: NodeJS.Signals) => void {
+  return (signal) => {
+    // Windows already sends Ctrl+C to every process in the console, and `kill` would terminate the child abruptly.
+    if (process.platform !== 'win32') child.kill(signal);
+  };
+}
+
+/** Returns the status as a shell does: the exit code, or 128 + signal number. */
+export function exitStatus(code: number | null, signal: NodeJS.Signals | null): number {
+  return code ?? 128 + (signal === null ? 0 : os.constants.signals[signal]);
 }
 
 /** Runs a program and returns its standard output, or null if it is missing or failed. */

@@ -1,8 +1,10 @@
 import { spawn } from 'node:child_process';
 import os from 'node:os';
-import { projectDirectory, ScriptError } from './project.ts';
+import { exitStatus, forwardSignalTo, projectDirectory, ScriptError } from './project.ts';
+import { takeChildCpuSeconds } from './test-runs/cpu-time.ts';
 import { addToReport } from './test-runs/report.ts';
 import { skippedStatus } from './test-runs/skipped.ts';
+import type { Duration } from './test-runs/summary.ts';
 
 export interface Job {
   readonly title: string;
@@ -11,9 +13,13 @@ export interface Job {
   readonly environment?: NodeJS.ProcessEnv;
   /** Whether the job and its children run at low CPU priority. */
   readonly hasLowPriority?: boolean;
+  /** Whether the job writes to this terminal as it runs. Otherwise its output is buffered. */
+  readonly isLive?: boolean;
+  /** The test file that the job runs, whose cost is reported. */
+  readonly file?: string;
 }
 
-interface Outcome {
+export interface Outcome extends Duration {
   /** The exit status, or 128 + signal number. */
   readonly status: number;
   readonly output: string;
@@ -33,18 +39,18 @@ export async function runInParallel(
   const waiting = [...jobs];
   const stop = new AbortController();
   const stopped = (): boolean => stop.signal.aborted;
-  const failures: Outcome[] = [];
+  const failures: { status: number; report: string }[] = [];
   const worker = async (): Promise<void> => {
     for (let job = waiting.shift(); job !== undefined && !stopped(); job = waiting.shift()) {
-      const startedMs = Date.now();
-      const { status, output } = await runJob(job, stop.signal);
+      const outcome = await runJob(job, stop.signal);
       if (stopped()) return;
-      const heading = `--- ${outcomeLine(job.title, status, startedMs)}`;
-      const report = output.trim() === '' ? heading : `${heading}\n${output.trim()}\n`;
+      const { status, cpuSeconds } = outcome;
+      if (job.file !== undefined && cpuSeconds !== null) addToReport({ type: 'file', file: job.file, cpuSeconds });
+      const report = reportOf(job.title, outcome);
       console.log(report);
       if (status === 0 || status === skippedStatus) continue;
       addToReport({ type: 'failed', line: `${job.title}: failed with status ${status}` });
-      failures.push({ status, output: report });
+      failures.push({ status, report });
       if (stopAtFirst) stop.abort();
     }
   };
@@ -53,47 +59,53 @@ export async function runInParallel(
   await Promise.all(Array.from({ length: atOnce }, worker));
   process.off('SIGINT', skipWaiting).off('SIGTERM', skipWaiting);
   if (!stopAtFirst && failures.length > 0)
-    console.log(`=== What failed\n\n${failures.map(({ output }) => output).join('\n')}`);
+    console.log(`=== What failed\n\n${failures.map(({ report }) => report).join('\n')}`);
   return failures[0]?.status ?? 0;
 }
 
-export function outcomeLine(title: string, status: number, startedMs: number): string {
-  if (status === skippedStatus) return `${title}: skipped`;
-  const seconds = Math.round((Date.now() - startedMs) / 1000);
-  return `${title}: ${status === 0 ? 'passed' : `failed with status ${status}`} in ${seconds} s`;
+/** Returns a heading with the job's result, followed by its buffered output. */
+export function reportOf(title: string, { status, output, seconds, cpuSeconds }: Outcome): string {
+  const result = status === 0 ? 'passed' : `failed with status ${status}`;
+  const cpuTime = cpuSeconds === null ? '' : `, with ${Math.round(cpuSeconds)} s of CPU time`;
+  const heading = `--- ${title}: ${status === skippedStatus ? 'skipped' : `${result} in ${Math.round(seconds)} s${cpuTime}`}`;
+  return output.trim() === '' ? heading : `${heading}\n${output.trim()}\n`;
 }
 
-function runJob(job: Job, stop: AbortSignal): Promise<Outcome> {
-  const { title, program, args, environment = process.env, hasLowPriority = false } = job;
+/** Runs one job, and forwards SIGINT and SIGTERM to it. */
+export function runJob(job: Job, stop?: AbortSignal): Promise<Outcome> {
+  const { title, program, args, environment = process.env, hasLowPriority = false, isLive = false } = job;
+  const startedMs = Date.now();
   return new Promise((resolve, reject) => {
     // On Windows, npm's binaries are batch files. The path is quoted because it may contain spaces.
     const shell = process.platform === 'win32' && program.endsWith('.cmd');
     const child = spawn(shell ? [`"${program}"`, ...args].join(' ') : program, shell ? [] : args, {
       cwd: projectDirectory,
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       shell,
       env: process.stdout.isTTY ? { ...environment, FORCE_COLOR: '1' } : environment,
     });
     if (hasLowPriority && child.pid !== undefined) os.setPriority(child.pid, os.constants.priority.PRIORITY_LOW);
     let output = '';
     for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
+      stream?.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
     }
-    const pass = (signal: NodeJS.Signals): void => void child.kill(signal);
-    const end = (): void => pass('SIGTERM');
+    const pass = forwardSignalTo(child);
+    const end = (): void => void child.kill('SIGTERM');
     process.on('SIGINT', pass).on('SIGTERM', pass);
-    stop.addEventListener('abort', end);
+    stop?.addEventListener('abort', end);
     const done = (): void => {
       process.off('SIGINT', pass).off('SIGTERM', pass);
-      stop.removeEventListener('abort', end);
+      stop?.removeEventListener('abort', end);
     };
     child.once('error', (error) => {
       done();
       reject(new ScriptError(`Could not run ${program} (${title}): ${error.message}`));
     });
+    let cpuSeconds: number | null = null;
+    child.once('exit', () => (cpuSeconds = takeChildCpuSeconds()));
     child.once('close', (code, signal) => {
       done();
-      resolve({ status: code ?? 128 + (signal === null ? 0 : os.constants.signals[signal]), output });
+      resolve({ status: exitStatus(code, signal), output, seconds: (Date.now() - startedMs) / 1000, cpuSeconds });
     });
   });
 }

@@ -12,7 +12,7 @@
  * array, RAFTPAD_MEMBER is the member bundle, and RAFTPAD_BROWSER is the browser, if any. RAFTPAD_PACKAGED is `true`
  * for a packaged app, RAFTPAD_IN_BROWSER if the app is the browser, and RAFTPAD_AS_MAC with `--mac`.
  */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { findBrowser, installOtherBrowsers } from './runtime/browser.ts';
 import { appBundles, buildIfNeeded, servedPages } from './build.ts';
@@ -20,6 +20,7 @@ import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime
 import { prepareLaunch } from './runtime/launch.ts';
 import { findAllOnPath, output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { runInParallel, type Job } from './side-by-side.ts';
+import { costliestFirst, readCosts } from './test-runs/costs.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
 import { allDesktopFiles, editorFiles, otherBrowsersFile } from './test-runs/files.ts';
 import { displayServer, ensureSystemPackages } from './runtime/system-packages.ts';
@@ -70,19 +71,21 @@ await runScript(async () => {
   }
   const config = packaged ? 'test/desktop/packaged/vitest.config.ts' : 'test/desktop/vitest.config.ts';
   const options = ['--config', config, ...(inBrowser ? ['--tags-filter', '!electron'] : [])];
-  const jobOf = async (chosen: readonly string[]): Promise<Job> => {
-    const [program, ...args] = await isolated([process.execPath, vitest, 'run', ...options, ...chosen]);
-    return { title: chosen.join(' '), program, args, environment };
+  const jobOf = async (selection: readonly string[]): Promise<Job> => {
+    const [program, ...args] = await isolated([process.execPath, vitest, 'run', ...options, ...selection]);
+    return { title: selection.join(' '), program, args, environment };
   };
   const files = passedOn.filter((each) => /^test\/desktop\/[\w/-]+\.test\.ts$/.test(each));
   const flags = passedOn.filter((each) => /^--[\w-]+=/.test(each));
-  const isListOfFiles = files.length > 1 && files.length + flags.length === passedOn.length;
+  const isListOfFiles = files.length > 0 && files.length + flags.length === passedOn.length;
   if (packaged || (passedOn.length > 0 && !isListOfFiles)) {
     const { program, args } = await jobOf(passedOn);
     return run(program, args, { env: environment });
   }
   const allFiles = inBrowser ? editorFiles : allDesktopFiles();
-  const jobs = await Promise.all(largestFirst(isListOfFiles ? files : allFiles).map((file) => jobOf([file, ...flags])));
+  const chosen = costliestFirst(isListOfFiles ? files : allFiles, readCosts());
+  const isLive = chosen.length === 1;
+  const jobs = await Promise.all(chosen.map(async (file) => ({ ...(await jobOf([file, ...flags])), file, isLive })));
   return runInParallel(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
 });
 
@@ -111,24 +114,21 @@ async function electronApp(packaged: boolean): Promise<App> {
   return { executable, args: [...new Set([...forLinux, ...args])] };
 }
 
-/** Large files take longest, so start them first. */
-function largestFirst(files: readonly string[]): string[] {
-  const size = (file: string): number => statSync(path.join(projectDirectory, file)).size;
-  return [...files].sort((a, b) => size(b) - size(a));
-}
-
-/** On Linux, wraps the command so that it runs with its own display, network and mounts. */
+/**
+ * On Linux, wraps the command so that it runs with its own display, network, mounts and processes. The namespace's first
+ * process inherits those of killed apps, so their CPU time is counted.
+ */
 async function isolated(command: Command): Promise<Command> {
   if (process.platform !== 'linux') return command;
-  const options = process.getuid?.() === 0 ? '-nm' : '-rnm';
-  if ((await output('unshare', [options, 'true'])) === null) {
+  const options = [process.getuid?.() === 0 ? '-nmp' : '-rnmp', '--kill-child', '--mount-proc'];
+  if ((await output('unshare', [...options, 'true'])) === null) {
     throw new ScriptError(
       'The desktop tests need a network namespace, but this account may not create one.\n' +
         'Run them as root, or allow namespaces: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
     );
   }
   const inside = 'PATH="$PATH:/usr/sbin:/sbin"; ip link set lo up && exec xvfb-run -a -s "-screen 0 1920x1100x24" "$@"';
-  return ['unshare', options, 'sh', '-c', inside, 'sh', ...command];
+  return ['unshare', ...options, 'sh', '-c', inside, 'sh', ...command];
 }
 
 function packagedExecutable(): string {

@@ -1,101 +1,122 @@
 /**
- * `npm test`, `npm run test:slow` and `npm run test:thorough`: run their steps and print a summary. They stop at the
- * first failed step unless `--keep-going` is given.
+ * `npm test`, `npm run test:slow`, `npm run test:thorough` and `npm run test:changed [-- COMMIT]`: run their steps and
+ * print a summary.
+ *
+ * - `--keep-going` continues after a failed step.
+ * - `--shard 2/3` runs the second of three parts.
+ * - `--record` stores the measured costs in `test-runs/costs.json`.
  */
 import { randomInt } from 'node:crypto';
 import path from 'node:path';
-import { compileCacheDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
+import { parseArgs } from 'node:util';
+import { compileCacheDirectory, projectDirectory, runScript, ScriptError } from './project.ts';
 import { findBrowser } from './runtime/browser.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
 import { powerShell, ensureProgram } from './runtime/test-programs.ts';
 import { findRuntimeForTests } from './runtime/test-runtime.ts';
-import { outcomeLine, runInParallel } from './side-by-side.ts';
+import { changesSince } from './test-runs/changes.ts';
+import { readCosts, recordCosts } from './test-runs/costs.ts';
+import { totalCpuSeconds } from './test-runs/cpu-time.ts';
+import { partsOf, withoutElectron, type RunName } from './test-runs/plan.ts';
 import { beginReport, readReport } from './test-runs/report.ts';
-import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
-import { planOf, withoutElectron, type Plan, type RunName, type Step } from './test-runs/steps.ts';
-import { hasFailed, summaryOf, type FinishedRun, type StepOutcome } from './test-runs/summary.ts';
+import { runPlan } from './test-runs/run-plan.ts';
+import { parseShard, shardOf, wholeRun, type Shard } from './test-runs/shards.ts';
+import { changedPlan, planOf } from './test-runs/steps.ts';
+import { hasFailed, summaryOf, type FinishedRun } from './test-runs/summary.ts';
+
+interface RunOptions {
+  readonly name: RunName;
+  /** The commit that a run of the changes compares with. */
+  readonly commit: string;
+  readonly shard: Shard;
+  readonly keepsGoing: boolean;
+  readonly records: boolean;
+}
+
+const usage = `The options are --keep-going, --shard 2/3 and --record, and test:changed also takes a commit.
+To run some tests: npm run test:unit -- FILE`;
 
 await runScript(async () => {
-  const [name, ...rest] = process.argv.slice(2);
-  if ((name !== 'quick' && name !== 'slow' && name !== 'thorough') || rest.some((each) => each !== '--keep-going'))
-    throw new ScriptError('This script takes only --keep-going. To run some tests: npm run test:unit -- FILE');
-  // Check this first, so that a missing package is reported now and not after ten minutes.
-  const runtime = await findRuntimeForTests();
-  await ensureSystemPackages(runtime?.executable ?? null, 'tests');
-  if (name === 'slow' && process.platform === 'linux') await ensureProgram(powerShell);
-  if (name !== 'quick') await findBrowser();
+  const { name, commit, shard, keepsGoing, records } = readOptions();
   // CI keeps the default seeds, so that the same tree gives the same result.
   if (name === 'thorough') {
     process.env['RAFTPAD_SEED'] ??= `${randomInt(1_000_000, 2 ** 30)}..`;
     console.log(`RAFTPAD_SEED=${process.env['RAFTPAD_SEED']}`);
   }
-  // Screenshots take time, and nobody looks at them when CI passes.
-  if (name !== 'thorough') process.env['RAFTPAD_SCREENS'] ??= 'failed';
-  // Every desktop test file loads Vitest and Playwright from scratch.
-  process.env['NODE_COMPILE_CACHE'] = compileCacheDirectory;
+  const wholePlan = name === 'changed' ? changedPlan(await changesSince(commit)) : planOf(name);
+  if (wholePlan.first.length === 0) {
+    console.log(`Nothing has changed since ${commit}. To compare with another commit: npm run test:changed -- main`);
+    return 0;
+  }
+  const { hasElectron } = await prepareMachine(name);
   const reportFile = path.join(projectDirectory, 'test-results', `${name}-run.jsonl`);
   beginReport(reportFile);
 
-  const steps = await runSteps(
-    runtime === null ? withoutElectron(planOf(name)) : planOf(name),
-    rest.includes('--keep-going'),
-  );
-  const leftOut = leftOutBy(name);
-  const seed = process.env['RAFTPAD_SEED'];
-  console.log(summaryOf({ steps, report: readReport(reportFile), seconds: process.uptime(), leftOut, seed }));
+  const plan = shardOf(wholePlan, shard, readCosts());
+  const steps = await runPlan(hasElectron ? plan : withoutElectron(plan), keepsGoing);
+  const run: FinishedRun = {
+    name,
+    shardCount: shard.count,
+    steps,
+    report: readReport(reportFile),
+    seconds: process.uptime(),
+    cpuSeconds: totalCpuSeconds(),
+    leftOut: leftOutBy(name),
+    seed: process.env['RAFTPAD_SEED'],
+  };
+  if (records) record(run);
+  console.log(summaryOf(run));
   return steps.some(hasFailed) ? 1 : 0;
 });
 
-function leftOutBy(name: RunName): FinishedRun['leftOut'] {
-  if (name === 'thorough') return null;
-  const run = name === 'quick' ? 'slow' : 'thorough';
-  const done = titlesOf(name);
-  return { run, titles: titlesOf(run).filter((title) => !done.includes(title)) };
-}
-
-function titlesOf(name: RunName): string[] {
-  const { steps, beside } = planOf(name);
-  return [...steps, ...beside].map(({ title }) => title);
-}
-
-async function runSteps(plan: Plan, keepsGoing: boolean): Promise<StepOutcome[]> {
-  const outcomes: StepOutcome[] = [];
-  // Ctrl+C fails the current step, and must stop the run even with --keep-going.
-  let stopsAtFailure = !keepsGoing;
-  const interrupt = (): void => void (stopsAtFailure = true);
-  process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
-  const runInOrder = async (steps: readonly Step[], isLive: boolean): Promise<void> => {
-    for (const step of steps) {
-      const startedMs = Date.now();
-      const earlierFailure = stopsAtFailure && outcomes.some(hasFailed) ? 'an earlier step failed' : null;
-      const status = await runStep(step, earlierFailure, isLive);
-      outcomes.push({ title: step.title, status, seconds: (Date.now() - startedMs) / 1000 });
-    }
+function readOptions(): RunOptions {
+  const options = {
+    'keep-going': { type: 'boolean' },
+    shard: { type: 'string' },
+    record: { type: 'boolean' },
+  } as const;
+  const { values, positionals } = parseArgs({ options, strict: false });
+  const [name, commit, ...rest] = positionals;
+  const isRun = name === 'quick' || name === 'slow' || name === 'thorough' || name === 'changed';
+  const hasUnknownOption = Object.keys(values).some((option) => !(option in options));
+  if (!isRun || hasUnknownOption || rest.length > 0 || (commit !== undefined && name !== 'changed'))
+    throw new ScriptError(usage);
+  if (name === 'thorough' && values.record === true)
+    throw new ScriptError('--record stores what the tests cost in CI, so the thorough run does not take it.');
+  return {
+    name,
+    commit: commit ?? 'HEAD',
+    shard: values.shard === undefined ? wholeRun : parseShard(String(values.shard)),
+    keepsGoing: values['keep-going'] === true,
+    records: values.record === true,
   };
-  await Promise.all([runInOrder(plan.steps, true), runInOrder(plan.beside, false)]);
-  return outcomes;
 }
 
-/** @param isLive if false, the step runs at low priority and its output is buffered until it finishes */
-async function runStep(step: Step, earlierFailure: string | null, isLive: boolean): Promise<number> {
-  const { title } = step;
-  if (isLive) console.log(`\n=== ${title}\n`);
-  const reason = earlierFailure ?? step.obstacle?.() ?? null;
-  if (reason !== null) {
-    reportSkipped(title, reason);
-    return skippedStatus;
-  }
-  // Windows can start npm itself only through a shell.
-  const npm = process.env['npm_execpath'];
-  const [program = '', ...start] = npm === undefined ? ['npm'] : [process.execPath, npm];
-  const args = [...start, 'run', '--silent', step.script, '--', ...(step.args ?? [])];
-  const environment = { ...process.env, ...step.variables };
-  if (!isLive) {
-    const job = { title, program, args, environment, hasLowPriority: true };
-    return runInParallel([job], { atOnce: 1, stopAtFirst: true });
-  }
-  const startedMs = Date.now();
-  const status = await run(program, args, { env: environment });
-  if (status !== skippedStatus) console.log(`\n${outcomeLine(title, status, startedMs)}`);
-  return status;
+/** Installs what the run needs, so that a missing package is reported now and not after ten minutes. */
+async function prepareMachine(name: RunName): Promise<{ hasElectron: boolean }> {
+  const runtime = await findRuntimeForTests();
+  await ensureSystemPackages(runtime?.executable ?? null, 'tests');
+  if (name === 'slow' && process.platform === 'linux') await ensureProgram(powerShell);
+  if (name === 'slow' || name === 'thorough') await findBrowser();
+  // Every desktop test file loads Vitest and Playwright from scratch.
+  process.env['NODE_COMPILE_CACHE'] = compileCacheDirectory;
+  // Screenshots take time, and nobody looks at them when CI passes.
+  if (name !== 'thorough') process.env['RAFTPAD_SCREENS'] ??= 'failed';
+  return { hasElectron: runtime !== null };
+}
+
+function leftOutBy(name: RunName): FinishedRun['leftOut'] {
+  if (name === 'thorough' || name === 'changed') return null;
+  const run = name === 'quick' ? 'slow' : 'thorough';
+  const { steps, beside } = planOf(run);
+  return { run, titles: [...steps, ...beside].map(({ title }) => title) };
+}
+
+function record({ steps, report }: FinishedRun): void {
+  const measured = new Map<string, number>();
+  for (const { title, status, cpuSeconds } of steps)
+    if (status === 0 && cpuSeconds !== null) measured.set(title, cpuSeconds);
+  for (const entry of report) if (entry.type === 'file') measured.set(entry.file, entry.cpuSeconds);
+  const stepsOfCi = [planOf('quick'), planOf('slow')].flatMap((plan) => [...plan.steps, ...plan.beside]);
+  recordCosts(measured, stepsOfCi.flatMap(partsOf));
 }

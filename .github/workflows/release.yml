@@ -28,7 +28,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install --yes rpm
       - run: npm ci
-      - run: node build/checks/check-vulnerabilities.ts --required
+      - run: npm run audit -- --required
       - run: npm run package -- --release
         env:
           # Without a certificate, the installers are not signed by name.
@@ -104,6 +104,7 @@ jobs:
       - run: npm ci
       # debootstrap checks the packages of Debian with these keys.
       - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
+      - run: npm run lint
       - run: sudo env "PATH=$PATH" CI=true npm test
       - run: sudo env "PATH=$PATH" CI=true npm run test:slow
       # With fixed seeds, so that a new one cannot block a release. The weekly run tries new ones.

@@ -1,4 +1,4 @@
-# Runs all of CI on Linux, and the quick run and the packaged test on macOS and Windows.
+# Runs all of CI on Linux, with the slow run in three shards. macOS and Windows run the unit tests, the editor and the packaged app.
 name: Test
 
 on:
@@ -15,36 +15,62 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
-    strategy:
-      fail-fast: false
-      matrix:
-        machine: [ubuntu-24.04, windows-2025, macos-15]
-    runs-on: ${{ matrix.machine }}
-    timeout-minutes: 90
+  quick:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
+      - &checkout
+        uses: actions/checkout@v5
         with:
           # Some tests build earlier releases.
           fetch-depth: 0
-      - uses: actions/setup-node@v5
+      - &node
+        uses: actions/setup-node@v5
         with:
           node-version: 26
       - run: npm ci
-      - if: runner.os != 'Linux'
-        run: npm test && npm run package && npm run test:desktop -- --packaged
+      - run: npm run lint
+      # Root can create the virtual networks, and installs the missing system packages.
+      - run: sudo apt-get update && sudo env "PATH=$PATH" CI=true npm test
+      - &screenshots
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: screenshots-${{ github.job }}-${{ strategy.job-index }}
+          path: test-results/screenshots/failed-*.png
+          if-no-files-found: ignore
+
+  slow:
+    needs: quick
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - *checkout
+      - *node
+      - run: npm ci
+      - run: sudo apt-get update && sudo env "PATH=$PATH" CI=true npm run test:slow -- --shard ${{ matrix.shard }}/3
+      - *screenshots
+
+  platforms:
+    needs: quick
+    strategy:
+      fail-fast: false
+      matrix:
+        machine: [windows-2025, macos-15]
+    runs-on: ${{ matrix.machine }}
+    timeout-minutes: 90
+    steps:
+      - *checkout
+      - *node
+      - run: npm ci
+      - run: >-
+          npm test && npm run test:unit && npm run test:desktop -- test/desktop/editor/editor.test.ts
+          && npm run package && npm run test:desktop -- --packaged
         env:
           # The usual folder of Windows has a shortened name, which differs from the paths that the system reports.
           TEMP: ${{ runner.temp }}
-      # Root can create the virtual networks, and installs the missing system packages.
-      - if: runner.os == 'Linux'
-        run: |
-          sudo apt-get update
-          sudo env "PATH=$PATH" CI=true npm test
-          sudo env "PATH=$PATH" CI=true npm run test:slow
-      - if: failure()
-        uses: actions/upload-artifact@v7
-        with:
-          name: screenshots-${{ matrix.machine }}
-          path: test-results/screenshots/failed-*.png
-          if-no-files-found: ignore
+      - *screenshots

@@ -4,7 +4,7 @@ import path from 'node:path';
 
 export type ReportEntry =
   | { readonly type: 'skipped' | 'failed'; readonly line: string }
-  | { readonly type: 'file'; readonly file: string; readonly seconds: number };
+  | { readonly type: 'file'; readonly file: string; readonly cpuSeconds: number };
 
 /** The environment variable that holds the path of the report, a JSON Lines file. */
 const reportVariable = 'RAFTPAD_REPORT';

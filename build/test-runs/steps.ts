@@ -1,90 +1,101 @@
 /**
- * The steps of the three test runs. CI does the quick and slow runs, and the thorough run precedes a release. Together
- * they cover every test, which `test/build/steps.test.ts` checks.
+ * The steps of the test runs. CI does the quick and slow runs, and the thorough run precedes a release. Together they
+ * cover every test, which `test/build/steps.test.ts` checks.
  */
+import type { Changes } from './changes.ts';
+import { cheapest, readCosts } from './costs.ts';
+import { writingTogether } from './desktop-areas.ts';
 import {
   allDesktopFiles,
   editorFiles,
   filesContaining,
-  quickDesktopFiles,
   quickLanFiles,
   sampledUnitFiles,
   seededLanFiles,
   seededUnitFiles,
-  slowUnitPaths,
   testFiles,
   thoroughDesktopFiles,
-  thoroughUnitPaths,
+  thoroughUnitFiles,
+  unitFiles,
   updatesFolder,
 } from './files.ts';
+import type { Plan, RunName, Step } from './plan.ts';
 
-export type RunName = 'quick' | 'slow' | 'thorough';
+/** The quick run has the cheapest unit tests, up to this share of the recorded cost of all. */
+const quickShare = 0.07;
 
-export interface Step {
-  readonly title: string;
-  /** The name of a script in `package.json`. */
-  readonly script: string;
-  readonly args?: readonly string[];
-  readonly variables?: Readonly<Record<string, string>>;
-  /** Returns the reason why this machine cannot run the step, or null. */
-  readonly obstacle?: () => string | null;
-}
+const build: Step = { title: 'Build', script: 'build', args: ['--if-needed'] };
+const packaging: Step = { title: 'Package', script: 'package' };
 
-export interface Plan {
-  /** These steps run one after another. */
-  readonly steps: readonly Step[];
-  /** These run in sequence alongside `steps`, at low priority. Each one's output is printed when it finishes. */
-  readonly beside: readonly Step[];
-}
-
-export function planOf(run: RunName): Plan {
+export function planOf(run: Exclude<RunName, 'changed'>): Plan {
   return { quick: quickPlan, slow: slowPlan, thorough: thoroughPlan }[run]();
 }
 
-/** Returns the plan for a machine that has no Electron runtime. The steps that need one are reported as skipped. */
-export function withoutElectron(plan: Plan): Plan {
-  const needsElectron = ({ script, args = [] }: Step): boolean =>
-    ['test:desktop', 'test:release', 'package'].includes(script) && !args.includes('--mac');
-  const obstacle = (): string => 'no Electron runtime is available';
-  return { ...plan, steps: plan.steps.map((step) => (needsElectron(step) ? { ...step, obstacle } : step)) };
+/** Returns the checks and the test files of CI that the changes can affect. The plan is empty if there are no changes. */
+export function changedPlan({ files, tests }: Changes): Plan {
+  const affected = (all: readonly string[]): string[] => all.filter((file) => tests.includes(file));
+  const checks: Step[] = [
+    { title: 'Formatting and lint', script: 'lint', args: files },
+    { title: 'Types', script: 'typecheck', args: files },
+  ];
+  const steps: Step[] = [
+    { title: 'Unit tests', script: 'test:unit', files: affected(ciUnitFiles()) },
+    { ...rollingUpdates(), files: affected(testFiles(updatesFolder)) },
+    { title: 'LAN tests', script: 'test:lan', files: affected(testFiles('test/lan/**')), obstacle: lanObstacle },
+    { title: 'Desktop tests', script: 'test:desktop', files: affected(ciDesktopFiles()) },
+  ];
+  return { first: files.length > 0 ? checks : [], steps: steps.filter((step) => step.files?.length !== 0), beside: [] };
 }
 
-const build: Step = { title: 'Build', script: 'build', args: ['--if-needed'] };
-
 function quickPlan(): Plan {
-  const unitFilters = [...slowUnitPaths, ...thoroughUnitPaths, updatesFolder].map(excluding);
   return {
+    first: [{ title: 'Types', script: 'typecheck' }, build],
     steps: [
-      build,
-      { title: 'Quick unit tests', script: 'test:unit', args: unitFilters },
-      { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
-      { title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles },
+      { title: 'Quick unit tests', script: 'test:unit', files: quickUnitFiles() },
+      { title: 'Members on a LAN', script: 'test:lan', files: quickLanFiles, obstacle: lanObstacle },
+      { title: 'Windows that write together', script: 'test:desktop', files: [writingTogether] },
     ],
-    beside: [{ title: 'Types, rules and imports', script: 'typecheck', args: ['quick'] }],
+    beside: [],
   };
 }
 
 function slowPlan(): Plan {
-  const unitFilters = [...slowUnitPaths, ...thoroughUnitPaths.map(excluding)];
   const lanFiles = without(testFiles('test/lan/**'), quickLanFiles);
-  const desktopFiles = without(allDesktopFiles(), [...quickDesktopFiles, ...thoroughDesktopFiles]);
   return {
+    first: [build],
     steps: [
-      build,
-      { title: 'Slow unit tests', script: 'test:unit', args: unitFilters },
-      { title: 'Build the last release', script: 'build-releases' },
-      { title: 'Rolling updates from the last release', script: 'test:unit', args: [updatesFolder] },
-      { title: 'All other LAN tests', script: 'test:lan', args: lanFiles, obstacle: lanObstacle },
-      { title: 'The other desktop tests', script: 'test:desktop', args: desktopFiles },
-      { title: 'Package', script: 'package' },
-      { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
+      { title: 'Slow unit tests', script: 'test:unit', files: without(ciUnitFiles(), quickUnitFiles()) },
+      rollingUpdates(),
+      { title: 'All other LAN tests', script: 'test:lan', files: lanFiles, obstacle: lanObstacle },
+      { title: 'All other desktop tests', script: 'test:desktop', files: without(ciDesktopFiles(), [writingTogether]) },
+      { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'], preparation: packaging },
     ],
     beside: [
-      { title: 'Rules of the interface, format, dead code and the other checks', script: 'lint', args: ['slow'] },
       { title: 'Swarm test', script: 'fuzz', args: ['swarm', '--seeds=1..30'] },
       { title: 'Swarm test with recoveries', script: 'fuzz', args: ['swarm', '--seeds=81..90', '--with', 'recovery'] },
     ],
   };
+}
+
+function rollingUpdates(): Step {
+  return {
+    title: 'Rolling updates from the last releases',
+    script: 'test:unit',
+    files: testFiles(updatesFolder),
+    preparation: { title: 'Build the last releases', script: 'build-releases' },
+  };
+}
+
+function ciUnitFiles(): string[] {
+  return without(unitFiles(), [...thoroughUnitFiles, ...testFiles(updatesFolder)]);
+}
+
+function quickUnitFiles(): string[] {
+  return cheapest(ciUnitFiles(), quickShare, readCosts());
+}
+
+function ciDesktopFiles(): string[] {
+  return without(allDesktopFiles(), thoroughDesktopFiles);
 }
 
 function thoroughPlan(): Plan {
@@ -92,17 +103,22 @@ function thoroughPlan(): Plan {
   const seed = Number.parseInt(process.env['RAFTPAD_SEED'] ?? '1');
   const desktopFiles = [...without(allDesktopFiles(), editorFiles), ...filesContaining(/\bcheckScreen\(/, editorFiles)];
   return {
+    first: [build],
     steps: [
-      build,
       {
         title: 'Long unit tests, all cases of the sampled ones, and the seeded ones with new seeds',
         script: 'test:unit',
-        args: [...thoroughUnitPaths, ...sampledUnitFiles(), ...seededUnitFiles()],
+        files: [...new Set([...thoroughUnitFiles, ...sampledUnitFiles(), ...seededUnitFiles()])],
         variables,
       },
-      { title: 'Known vulnerabilities', script: 'lint', args: ['thorough'] },
-      { title: 'Build every release', script: 'build-releases', variables },
-      { title: 'Rolling updates from every release', script: 'test:unit', args: [updatesFolder], variables },
+      { title: 'Known vulnerabilities', script: 'audit' },
+      {
+        title: 'Rolling updates from every release',
+        script: 'test:unit',
+        args: [updatesFolder],
+        variables,
+        preparation: { title: 'Build every release', script: 'build-releases', variables },
+      },
       { title: 'Seeded LAN tests with new seeds', script: 'test:lan', args: seededLanFiles(), obstacle: lanObstacle },
       { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
       {
@@ -112,12 +128,12 @@ function thoroughPlan(): Plan {
         variables,
       },
       { title: 'The editor tests as a Mac', script: 'test:desktop', args: ['--mac', ...editorFiles] },
-      { title: 'Package', script: 'package' },
       {
         title: 'The installed package on Wayland',
         script: 'test:desktop',
         args: ['--packaged', 'installed'],
         variables: { RAFTPAD_DISPLAY_SERVER: 'wayland' },
+        preparation: packaging,
       },
       { title: 'Simulated clusters', script: 'fuzz', args: ['simulate', seedsFrom(seed, 1_000)] },
       { title: 'Every planted bug', script: 'mutate' },
@@ -155,11 +171,6 @@ function thoroughPlan(): Plan {
 
 function seedsFrom(first: number, count: number): string {
   return `--seeds=${first}..${first + count - 1}`;
-}
-
-/** Returns the Vitest option that excludes all paths beginning with `start`. */
-function excluding(start: string): string {
-  return `--exclude=${start}${start.endsWith('/') ? '**' : '*'}`;
 }
 
 function without(files: readonly string[], others: readonly string[]): string[] {

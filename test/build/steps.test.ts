@@ -1,10 +1,11 @@
-import { execFile } from 'node:child_process';
+import { globSync } from 'node:fs';
 import path from 'node:path';
-import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
+import type { ViteUserConfig } from 'vitest/config';
 import { projectDirectory } from '../../build/project.ts';
-import { testFiles } from '../../build/test-runs/files.ts';
-import { planOf, type Step } from '../../build/test-runs/steps.ts';
+import { filesContaining, testFiles, thoroughDesktopFiles, thoroughUnitFiles } from '../../build/test-runs/files.ts';
+import type { Step } from '../../build/test-runs/plan.ts';
+import { planOf } from '../../build/test-runs/steps.ts';
 
 const configurations: Readonly<Record<string, string>> = {
   'test:unit': 'vitest.config.ts',
@@ -13,21 +14,26 @@ const configurations: Readonly<Record<string, string>> = {
   'test:release': 'test/packaging/vitest.config.ts',
 };
 
-it('the quick, slow and thorough runs together cover every test file', async () => {
-  const steps = (['quick', 'slow', 'thorough'] as const).flatMap((run) => planOf(run).steps);
-  const contained = new Set<string>();
-  for (const step of steps) for (const file of await filesOf(step)) contained.add(file);
-  expect([...contained].sort()).toEqual(testFiles('test/**'));
+it('CI runs every test file once, except those that are left to the thorough run', async () => {
+  const leftOut = [...thoroughUnitFiles, ...thoroughDesktopFiles, ...testFiles('test/packaging/**')];
+  const inCi = await Promise.all([...planOf('quick').steps, ...planOf('slow').steps].map(filesOf));
+  expect([...inCi.flat(), ...leftOut].sort()).toEqual(testFiles('test/**'));
+
+  const inThoroughRun = await Promise.all(planOf('thorough').steps.map(filesOf));
+  expect(inThoroughRun.flat()).toEqual(expect.arrayContaining(leftOut));
 });
 
-/** Asks Vitest which files it would run in a step. */
-async function filesOf({ script, args = [] }: Step): Promise<string[]> {
+it('no screen is checked only in the thorough run', () => {
+  expect(filesContaining(/\bcheckScreen\(/, thoroughDesktopFiles)).toEqual([]);
+});
+
+/** Returns the files that Vitest runs in a step: those of its configuration that match a filter, if it has any. */
+async function filesOf({ script, args = [], files = [] }: Step): Promise<string[]> {
   const configuration = args.includes('--packaged') ? 'test/desktop/packaged/vitest.config.ts' : configurations[script];
   if (configuration === undefined) return [];
-  const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
-  const chosen = args.filter((each) => each !== '--packaged' && each !== '--mac');
-  const command = [vitest, 'list', ...chosen, '--config', configuration, '--filesOnly', '--json'];
-  const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: projectDirectory });
-  const listed = JSON.parse(stdout) as { file: string }[];
-  return listed.map(({ file }) => path.relative(projectDirectory, file).replaceAll(path.sep, '/'));
+  const { default: config } = (await import(path.join(projectDirectory, configuration))) as { default: ViteUserConfig };
+  const { include = [], exclude = [] } = config.test!;
+  const all = globSync(include, { cwd: projectDirectory, exclude }).map((file) => file.replaceAll(path.sep, '/'));
+  const filters = [...args.filter((each) => !each.startsWith('--')), ...files];
+  return all.filter((file) => filters.length === 0 || filters.some((filter) => file.includes(filter)));
 }

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { sharedOptions } from '../support/shared-options.ts';
+import { reportCost, sharedOptions } from '../support/shared-options.ts';
 import { isThorough } from '../support/thorough.ts';
 
 /** Use `npm run test:desktop`, which provides the display, the network and the app. */
@@ -12,6 +12,8 @@ export default defineConfig({
       RAFTPAD_REDUCED_MOTION: String(!isThorough),
       RAFTPAD_USUAL_SIZE: 'true',
     },
+    // `build/test-desktop.ts` reports the cost instead, because killed apps leave their processes to the namespace.
+    setupFiles: sharedOptions.setupFiles.filter((file) => file !== reportCost),
     include: ['test/desktop/**/*.test.ts'],
     exclude: ['test/desktop/packaged/**'],
     testTimeout: 240_000,

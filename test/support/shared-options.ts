@@ -7,6 +7,7 @@ import { compileCacheDirectory, findAllOnPath } from '../../build/project.ts';
 import { findProgram, powerShell } from '../../build/runtime/test-programs.ts';
 import { addToReport } from '../../build/test-runs/report.ts';
 import { reportSkipped } from '../../build/test-runs/skipped.ts';
+import { CostliestFirst } from './costliest-first.ts';
 
 const isLinux = process.platform === 'linux';
 const isOnPath = (program: string): boolean => findAllOnPath(program).length > 0;
@@ -57,8 +58,8 @@ const skippedTests: Reporter = {
   },
 };
 
-/** Reports each file's duration, and any failures, to the run summary. */
-const durationsAndFailures: Reporter = {
+/** Reports failures to the run summary. */
+const failures: Reporter = {
   onTestRunEnd(modules, unhandledErrors): void {
     const report = (name: string, [error]: readonly { readonly message: string }[] = []): void => {
       if (error !== undefined)
@@ -66,7 +67,6 @@ const durationsAndFailures: Reporter = {
     };
     for (const module of modules) {
       const file = module.relativeModuleId;
-      addToReport({ type: 'file', file, seconds: module.diagnostic().duration / 1000 });
       report(file, module.errors());
       for (const suite of module.children.allSuites()) report(`${file} > ${suite.fullName}`, suite.errors());
       for (const test of module.children.allTests('failed')) report(`${file} > ${test.fullName}`, test.result().errors);
@@ -74,6 +74,8 @@ const durationsAndFailures: Reporter = {
     for (const error of unhandledErrors) report('An error outside of the tests', [error]);
   },
 };
+
+export const reportCost = path.join(import.meta.dirname, 'report-cost.ts');
 
 export const sharedOptions = {
   tags: [
@@ -84,8 +86,9 @@ export const sharedOptions = {
     })),
     { name: 'electron', description: 'Needs the main process, so a run in Chromium leaves the test out.' },
   ],
-  reporters: ['default', skippedTests, durationsAndFailures],
-  setupFiles: [path.join(import.meta.dirname, 'fail-on-crashes.ts')],
+  reporters: ['default', skippedTests, failures],
+  setupFiles: [reportCost, path.join(import.meta.dirname, 'fail-on-crashes.ts')],
+  sequence: { sequencer: CostliestFirst },
   pool: 'forks',
   // Timeouts are generous, here and in each configuration, so that only hung tests hit them, even on a slow machine.
   expect: { poll: { timeout: 45_000 } },
