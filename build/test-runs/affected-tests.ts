@@ -52,9 +52,9 @@ function usersByFile(sources: Sources): ReadonlyMap<string, readonly string[]> {
   const users = new Map<string, string[]>();
   for (const [file, source] of sources) {
     const text = source.replaceAll(typeImport, '');
-    const named = text
-      .matchAll(relativePath)
-      .map(([, target = '']) => path.posix.join(path.posix.dirname(file), target));
+    const named = [...text.matchAll(relativePath)].map(([, target = '']) =>
+      path.posix.join(path.posix.dirname(file), target),
+    );
     const bundled = Object.entries(bundleEntries).flatMap(([name, entries]) =>
       isTestCode(file) && text.includes(name) ? entries : [],
     );
