@@ -30,7 +30,7 @@ export interface Outcome extends Duration {
  * job's output is repeated at the end, where people look first and CI does not truncate it.
  *
  * A job that exits with `skippedStatus` has not failed, and reports the reason itself. With `stopAtFirst`, a failure
- * silently stops the other jobs. SIGINT and SIGTERM are forwarded to the jobs.
+ * silently stops the other jobs. SIGINT and SIGTERM are forwarded to the jobs, and count as a failure.
  */
 export async function runInParallel(
   jobs: readonly Job[],
@@ -54,13 +54,17 @@ export async function runInParallel(
       if (stopAtFirst) stop.abort();
     }
   };
-  const skipWaiting = (): void => void waiting.splice(0);
+  let interruptedStatus = 0;
+  const skipWaiting = (signal: NodeJS.Signals): void => {
+    interruptedStatus = exitStatus(null, signal);
+    waiting.length = 0;
+  };
   process.on('SIGINT', skipWaiting).on('SIGTERM', skipWaiting);
   await Promise.all(Array.from({ length: atOnce }, worker));
   process.off('SIGINT', skipWaiting).off('SIGTERM', skipWaiting);
   if (!stopAtFirst && failures.length > 0)
     console.log(`=== What failed\n\n${failures.map(({ report }) => report).join('\n')}`);
-  return failures[0]?.status ?? 0;
+  return failures[0]?.status ?? interruptedStatus;
 }
 
 /** Returns a heading with the job's result, followed by its buffered output. */
@@ -76,13 +80,13 @@ export function runJob(job: Job, stop?: AbortSignal): Promise<Outcome> {
   const { title, program, args, environment = process.env, hasLowPriority = false, isLive = false } = job;
   const startedMs = Date.now();
   return new Promise((resolve, reject) => {
-    // On Windows, npm's binaries are batch files. The path is quoted because it may contain spaces.
+    // On Windows, npm's binaries are batch files. Paths are quoted because they may contain spaces.
     const shell = process.platform === 'win32' && program.endsWith('.cmd');
-    const child = spawn(shell ? [`"${program}"`, ...args].join(' ') : program, shell ? [] : args, {
+    const child = spawn(shell ? [program, ...args].map((word) => `"${word}"`).join(' ') : program, shell ? [] : args, {
       cwd: projectDirectory,
       stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
       shell,
-      env: process.stdout.isTTY ? { ...environment, FORCE_COLOR: '1' } : environment,
+      env: process.stdout.isTTY && !isLive ? { ...environment, FORCE_COLOR: '1' } : environment,
     });
     if (hasLowPriority && child.pid !== undefined) os.setPriority(child.pid, os.constants.priority.PRIORITY_LOW);
     let output = '';

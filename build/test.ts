@@ -4,7 +4,7 @@
  *
  * - `--keep-going` continues after a failed step.
  * - `--shard 2/3` runs the second of three parts.
- * - `--record` stores the measured costs in `test-runs/costs.json`.
+ * - `--record` stores the measured costs in `test-runs/costs.json`, if the run passes.
  */
 import { randomInt } from 'node:crypto';
 import path from 'node:path';
@@ -17,7 +17,7 @@ import { findRuntimeForTests } from './runtime/test-runtime.ts';
 import { changesSince } from './test-runs/changes.ts';
 import { readCosts, recordCosts } from './test-runs/costs.ts';
 import { totalCpuSeconds } from './test-runs/cpu-time.ts';
-import { partsOf, withoutElectron, type RunName } from './test-runs/plan.ts';
+import { partsOf, withoutElectron, withPreparations, type Plan, type RunName } from './test-runs/plan.ts';
 import { beginReport, readReport } from './test-runs/report.ts';
 import { runPlan } from './test-runs/run-plan.ts';
 import { parseShard, shardOf, wholeRun, type Shard } from './test-runs/shards.ts';
@@ -64,7 +64,8 @@ await runScript(async () => {
     leftOut: leftOutBy(name),
     seed: process.env['RAFTPAD_SEED'],
   };
-  if (records) record(run);
+  // A file that failed early would count as cheap.
+  if (records && !steps.some(hasFailed)) record(run);
   console.log(summaryOf(run));
   return steps.some(hasFailed) ? 1 : 0;
 });
@@ -108,8 +109,9 @@ async function prepareMachine(name: RunName): Promise<{ hasElectron: boolean }> 
 function leftOutBy(name: RunName): FinishedRun['leftOut'] {
   if (name === 'thorough' || name === 'changed') return null;
   const run = name === 'quick' ? 'slow' : 'thorough';
-  const { steps, beside } = planOf(run);
-  return { run, titles: [...steps, ...beside].map(({ title }) => title) };
+  const titlesOf = ({ steps, beside }: Plan): string[] => [...steps, ...beside].map(({ title }) => title);
+  const done = titlesOf(planOf(name));
+  return { run, titles: titlesOf(planOf(run)).filter((title) => !done.includes(title)) };
 }
 
 function record({ steps, report }: FinishedRun): void {
@@ -118,5 +120,5 @@ function record({ steps, report }: FinishedRun): void {
     if (status === 0 && cpuSeconds !== null) measured.set(title, cpuSeconds);
   for (const entry of report) if (entry.type === 'file') measured.set(entry.file, entry.cpuSeconds);
   const stepsOfCi = [planOf('quick'), planOf('slow')].flatMap((plan) => [...plan.steps, ...plan.beside]);
-  recordCosts(measured, stepsOfCi.flatMap(partsOf));
+  recordCosts(measured, withPreparations(stepsOfCi).flatMap(partsOf));
 }

@@ -1,4 +1,4 @@
-# Runs all of CI on Linux, with the slow run in three shards. macOS and Windows run the unit tests, the editor and the packaged app.
+# Runs all of CI on Linux, with the slow run in three shards. macOS and Windows run what depends on the platform.
 name: Test
 
 on:
@@ -68,7 +68,8 @@ jobs:
       - *node
       - run: npm ci
       - run: >-
-          npm test && npm run test:unit && npm run test:desktop -- test/desktop/editor/editor.test.ts
+          npm test && npm run test:unit -- test/electron/ test/storage/ test/system/ test/network/ test/cli/ test/member/
+          && npm run test:desktop -- test/desktop/editor/editor.test.ts
           && npm run package && npm run test:desktop -- --packaged
         env:
           # The usual folder of Windows has a shortened name, which differs from the paths that the system reports.

@@ -61,6 +61,7 @@ export const writingTogether = 'test/desktop/group/writing-together.test.ts';
 
 /** Returns the desktop tests for a changed file. An interface file outside every area can appear on any screen. */
 export function desktopAreasOf(file: string): string[] {
+  if (file.startsWith('docs/guide.')) return ['test/desktop/shell/help'];
   if (file.endsWith('.md') || !/^(src|renderer|electron)\//.test(file)) return [];
   const all = Object.entries(desktopAreas);
   const own = all.filter(([, starts]) => starts.some((start) => file.startsWith(start)));

@@ -10,7 +10,7 @@ export interface Step {
   /** The test files to pass after `args`. Shards divide them. */
   readonly files?: readonly string[];
   readonly variables?: Readonly<Record<string, string>>;
-  /** A step that must run just before this one, on the same machine. */
+  /** A step that must run just before this one, on the same machine. Only for a step without `files`. */
   readonly preparation?: Step;
   /** Returns the reason why this machine cannot run the step, or null. */
   readonly obstacle?: () => string | null;

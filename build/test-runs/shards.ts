@@ -20,9 +20,13 @@ export function parseShard(text: string): Shard {
 /** Returns a shard's files and steps. Each belongs to exactly one shard, except that all of them do `plan.first`. */
 export function shardOf(plan: Plan, { number, count }: Shard, costs: Costs): Plan {
   const shards = Array.from({ length: count }, () => ({ seconds: 0, parts: new Set<string>() }));
-  for (const part of costliestFirst([...plan.steps, ...plan.beside].flatMap(partsOf), costs)) {
+  const steps = [...plan.steps, ...plan.beside];
+  const withPreparation = new Map(costs);
+  for (const { title, preparation } of steps)
+    if (preparation !== undefined) withPreparation.set(title, costOf(title, costs) + costOf(preparation.title, costs));
+  for (const part of costliestFirst(steps.flatMap(partsOf), withPreparation)) {
     const lightest = shards.reduce((least, each) => (each.seconds < least.seconds ? each : least));
-    lightest.seconds += costOf(part, costs);
+    lightest.seconds += costOf(part, withPreparation);
     lightest.parts.add(part);
   }
   const isOwn = (part: string): boolean => shards[number - 1]?.parts.has(part) === true;

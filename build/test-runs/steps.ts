@@ -26,6 +26,12 @@ const quickShare = 0.07;
 
 const build: Step = { title: 'Build', script: 'build', args: ['--if-needed'] };
 const packaging: Step = { title: 'Package', script: 'package' };
+const rollingUpdates: Step = {
+  title: 'Rolling updates from the last releases',
+  script: 'test:unit',
+  args: [updatesFolder],
+  preparation: { title: 'Build the last releases', script: 'build-releases' },
+};
 
 export function planOf(run: Exclude<RunName, 'changed'>): Plan {
   return { quick: quickPlan, slow: slowPlan, thorough: thoroughPlan }[run]();
@@ -40,7 +46,7 @@ export function changedPlan({ files, tests }: Changes): Plan {
   ];
   const steps: Step[] = [
     { title: 'Unit tests', script: 'test:unit', files: affected(ciUnitFiles()) },
-    { ...rollingUpdates(), files: affected(testFiles(updatesFolder)) },
+    ...(affected(testFiles(updatesFolder)).length > 0 ? [rollingUpdates] : []),
     { title: 'LAN tests', script: 'test:lan', files: affected(testFiles('test/lan/**')), obstacle: lanObstacle },
     { title: 'Desktop tests', script: 'test:desktop', files: affected(ciDesktopFiles()) },
   ];
@@ -65,7 +71,7 @@ function slowPlan(): Plan {
     first: [build],
     steps: [
       { title: 'Slow unit tests', script: 'test:unit', files: without(ciUnitFiles(), quickUnitFiles()) },
-      rollingUpdates(),
+      rollingUpdates,
       { title: 'All other LAN tests', script: 'test:lan', files: lanFiles, obstacle: lanObstacle },
       { title: 'All other desktop tests', script: 'test:desktop', files: without(ciDesktopFiles(), [writingTogether]) },
       { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'], preparation: packaging },
@@ -74,15 +80,6 @@ function slowPlan(): Plan {
       { title: 'Swarm test', script: 'fuzz', args: ['swarm', '--seeds=1..30'] },
       { title: 'Swarm test with recoveries', script: 'fuzz', args: ['swarm', '--seeds=81..90', '--with', 'recovery'] },
     ],
-  };
-}
-
-function rollingUpdates(): Step {
-  return {
-    title: 'Rolling updates from the last releases',
-    script: 'test:unit',
-    files: testFiles(updatesFolder),
-    preparation: { title: 'Build the last releases', script: 'build-releases' },
   };
 }
 

@@ -17,6 +17,7 @@ const sources = new Map(
     'test/member/start.test.ts': `import { Laptops } from '../support/members/harness.ts';`,
     'test/simulation/planted.test.ts': 'read(new URL(`../../src/raft/${file}`, import.meta.url));',
     'test/docs/limits.test.ts': '',
+    'test/installers/signing.test.ts': `read(join(projectDirectory, '.github', 'workflows', 'release.yml'));`,
     'test/desktop/lab/practice.test.ts': `import '../support/lesson.ts';`,
     'test/desktop/notes/search.test.ts': `import { Laptops } from '../../support/members/harness.ts';`,
     'test/desktop/support/lesson.ts': '',
@@ -36,7 +37,9 @@ it.each([
   ['a helper of several levels', 'test/support/members/harness.ts', ['start', 'search']],
   ['a fixture', 'test/member/fixtures/log.bin', ['start']],
   ['a page of the docs', 'docs/limits.md', ['limits']],
-  ['a workflow', '.github/workflows/test.yml', []],
+  ['a file that a test names', '.github/workflows/release.yml', ['signing']],
+  ['a file that no test names', '.github/workflows/lab.yml', []],
+  ['the runner of a level', 'build/test-desktop.ts', ['practice', 'search', 'writing-together']],
 ])('a change to %s selects its tests', (_, changed, expected) => {
   const names = affectedTests([changed], tests, sources).map((file) => path.basename(file, '.test.ts'));
   expect(names).toEqual(expected);

@@ -16,7 +16,7 @@ it.each([1, 3, 40])('%i shards together run each part of the slow run once', (co
 });
 
 it('shards are balanced by cost, and a step takes its preparation along', () => {
-  const costs = new Map(Object.entries({ a: 8, b: 1, c: 2, d: 3, Packaged: 5, Swarm: 1 }));
+  const costs = new Map(Object.entries({ a: 8, b: 1, c: 2, d: 3, Package: 4, Packaged: 1, Swarm: 1 }));
   const plan: Plan = {
     first: [{ title: 'Build', script: 'build' }],
     steps: [
