@@ -51,7 +51,7 @@ export const editor: readonly Regression[] = [
     file: 'renderer/editor/preview/live-preview.ts',
     snippet: "each.isUserEvent('input.format')",
     replacement: 'false',
-    tests: [{ file: 'test/desktop/editor/formatting.test.ts', title: 'the toolbar formats a selection' }],
+    tests: [{ file: 'test/desktop/editor/editor.test.ts', title: 'shows the toolbar only for a selection' }],
   },
   {
     name: 'A clicked task box shows no tick',
