@@ -11,7 +11,7 @@ export const backups: readonly Regression[] = [
     file: 'renderer/screens/backups/keys/EncryptDialog.svelte',
     snippet: '{#if replacesKey}',
     replacement: '{#if false}',
-    tests: [{ file: 'test/desktop/notes/backup-keys.test.ts', title: 'until it has a new key' }],
+    tests: [{ file: 'test/desktop/notes/details.test.ts', title: 'keep the earlier one' }],
   },
   {
     name: 'Repeating a backup’s import adds no closed comments',
@@ -54,7 +54,7 @@ export const backups: readonly Regression[] = [
     snippet: `store.touch(path));
     await store.syncFolders(paths.map(dirname));`,
     replacement: 'store.touch(path));',
-    tests: [{ file: 'test/virtual/backups/faults.test.ts', title: 'power cut' }],
+    tests: [{ file: 'test/virtual/backups/unused-marks.test.ts' }],
   },
   {
     name: 'A backup’s bin lacks what was written offline before the deletion',

@@ -23,7 +23,7 @@ export const screens: readonly Regression[] = [
     file: 'renderer/screens/tags/TemplateDialog.svelte',
     snippet: 'focusEditorWhenReady(app, note, { cursor: firstBlankIn(text) });',
     replacement: '',
-    tests: [{ file: 'test/desktop/notes/bulk-actions.test.ts', title: 'creates minutes from a template' }],
+    tests: [{ file: 'test/desktop/notes/details.test.ts', title: 'made from a template' }],
   },
   {
     name: 'The notice about an outdated suggestion outlasts the next edit',
@@ -39,7 +39,7 @@ export const screens: readonly Regression[] = [
     file: 'renderer/screens/group/recovery/Elsewhere.svelte',
     snippet: 'if (app.notes.notes !== null) app.unread.forgetIndexes(app.notes.notes);',
     replacement: '',
-    tests: [{ file: 'test/desktop/group/rejoin.test.ts' }],
+    tests: [{ file: 'test/desktop/group/rejoin-unread.test.ts' }],
   },
   {
     name: 'The log of an absent laptop is shown as empty',

@@ -31,7 +31,7 @@ export const sharing: readonly Regression[] = [
     file: 'renderer/visitor-page/frame/TopBar.svelte',
     snippet: "{t.sentences(isFull ? '' : t.mayHaveEnded, hasUnsent ? whereabouts : '')}",
     replacement: "\"{isFull ? '' : t.mayHaveEnded} {hasUnsent ? whereabouts : ''}\"",
-    tests: [{ file: 'test/desktop/visitors/visitor-screens.test.ts', title: 'a reviewer whose suggestion is refused' }],
+    tests: [{ file: 'test/desktop/visitors/visitor-banners.test.ts' }],
   },
   {
     name: 'A long toast is cut off',
@@ -39,7 +39,7 @@ export const sharing: readonly Regression[] = [
     file: 'renderer/ui/feedback/Toast.svelte',
     snippet: 'overflow-wrap: anywhere;',
     replacement: 'overflow: hidden; text-overflow: ellipsis; white-space: nowrap;',
-    tests: [{ file: 'test/desktop/editor/review.test.ts' }],
+    tests: [{ file: 'test/desktop/notes/details.test.ts', title: 'a long toast wraps' }],
   },
   {
     name: 'A reader of a paused note is told to keep writing',
@@ -55,7 +55,7 @@ export const sharing: readonly Regression[] = [
     file: 'renderer/review/Comments.svelte',
     snippet: '() => isOpening,',
     replacement: '() => false,',
-    tests: [{ file: 'test/desktop/editor/formatting.test.ts', title: 'first comment while it was closed' }],
+    tests: [{ file: 'test/desktop/notes/details.test.ts', title: 'while its note was closed' }],
   },
   {
     name: 'A note that is deleted and restored at once stays hidden from visitors',
