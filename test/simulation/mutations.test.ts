@@ -32,7 +32,7 @@ describe('The planted bugs for the Raft core', () => {
       'half of the voters',
       'do not get their votes back',
     ];
-    const main = fileURLToPath(new URL('./mutate.ts', import.meta.url));
+    const main = fileURLToPath(new URL('../mutations/main.ts', import.meta.url));
     const only = sample.flatMap((part) => ['--only', part]);
     const { stdout } = await promisify(execFile)(process.execPath, [main, '--seeds', '1..100', ...only]);
     expect(stdout).toContain(`${sample.length} of ${sample.length} bugs found`);
