@@ -10,7 +10,7 @@
  * In a store, only the start of a name counts, because cloud drives append words to their conflicted copies. Up to
  * macOS 13, iCloud lists an online-only file as `.NAME.icloud`.
  */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { tagOf } from '../membership/peers/laptop-tags.ts';
 import { typeOfAttachment } from '../api/attachments/attachments.ts';
 import { backupExtension } from '../api/files/file-names.ts';
@@ -107,6 +107,16 @@ export function earlierFilesIn(names: readonly string[]): EarlierFile[] {
 
 export function copyPath(attachment: string, codec: BackupCodec): string {
   return shelvedPath(codec.idOf(attachment), typeOfAttachment(attachment) + (codec.isEncrypted ? '.age' : ''));
+}
+
+/** Names with the same content share an ID in a readable store, but each gets a file of its own type. */
+export function hasCopyOf(attachment: string, files: ShelvedFiles | undefined): boolean {
+  const type = typeOfAttachment(attachment);
+  const hasType = (path: string): boolean =>
+    basename(path)
+      .match(/(?<=\.)[0-9a-z]+/g)
+      ?.includes(type) === true;
+  return files?.copies.some(hasType) === true;
 }
 
 export function markPath(id: string, counter: number): string {

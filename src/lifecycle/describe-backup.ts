@@ -1,12 +1,12 @@
 /** Says which attachments a backup can supply. The others are named by their notes, because their own names are hashes. */
-import { attachmentsIn, isImageName } from '../api/attachments/attachments.ts';
+import { attachmentsIn, hashOfAttachment, isImageName } from '../api/attachments/attachments.ts';
 import type { BackupLine } from '../api/contract.ts';
 import type { UnsuppliedAttachments } from '../api/import-export/backups.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';
 import type { NoteId } from '../notes/types.ts';
 import type { RecoveredTextRecord } from '../storage/recovered-text-store.ts';
 import type { Clock } from '../system/clock.ts';
-import { collectReferences, referencesInHistory } from '../notebook/attachments/references.ts';
+import { collectReferences, referencesIn, referencesInHistory } from '../notebook/attachments/references.ts';
 import { fileError } from '../rpc/file-errors.ts';
 import { notesIn, type OpenedBackup } from './open-backup.ts';
 import { attachmentsUsedBy } from './save-backup.ts';
@@ -60,7 +60,7 @@ export async function nameMissing(
 ): Promise<UnsuppliedAttachments> {
   const lines: { readonly title: string; readonly count: number }[] = [];
   for (const { note } of absent.size === 0 ? [] : only) {
-    const { size: count } = await collectReferences(clock, referencesInHistory(notes, [{ note }]), absent);
+    const count = await countMissing(absent, notes, note, clock);
     if (count > 0) lines.push({ title: notes.find(note)?.titles.at(-1)?.title ?? '', count });
   }
   for (const { title, text, erasedBy } of recoveredTexts) {
@@ -76,4 +76,19 @@ export async function nameMissing(
     }),
     incompleteNotes: lines.map(({ title }) => title),
   };
+}
+
+/** Deleting an address by keystrokes leaves versions that name `….pn` instead of `….png`, and nothing of those is missing. */
+async function countMissing(
+  absent: ReadonlySet<string>,
+  notes: NotesState,
+  note: NoteId,
+  clock: Clock,
+): Promise<number> {
+  const text = notes.find(note)?.text;
+  const shown = new Set(text === undefined ? [] : referencesIn(text));
+  const named = await collectReferences(clock, referencesInHistory(notes, [{ note }]));
+  const suppliedHashes = new Set([...named.difference(absent)].map(hashOfAttachment));
+  const isMissing = (name: string): boolean => shown.has(name) || !suppliedHashes.has(hashOfAttachment(name));
+  return [...named.intersection(absent)].filter(isMissing).length;
 }

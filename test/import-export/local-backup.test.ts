@@ -29,7 +29,7 @@ it('at feature level 1, a local backup includes pending edits and new notes, wit
   const source = await withLocalChanges(
     {
       notes,
-      attachments: { read: () => Promise.resolve(null) },
+      attachments: { read: () => Promise.resolve(null), holds: () => Promise.resolve(false) },
       capture: () => ({ index: asLogIndex(1), state: notes.capture() }),
       cluster: { id: '', name: 'Camp', members: ['Ana'] },
       waiting: 2,

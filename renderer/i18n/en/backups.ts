@@ -95,6 +95,8 @@ export const backupsEn = {
       full: 'The backup disk is full. Free up some space.',
       stalled: 'Your latest changes aren’t backed up yet. Check that the backup folder opens.',
       unwritable: 'Raftpad can’t write to the backup folder.',
+      unreadable:
+        'An image or file is damaged on this laptop, so the backup lacks it. Add it again, or erase its note.',
     },
     overdue: (groups: string): string => `Backups of ${groups} have been failing for over a week.`,
     offer: 'Some of your notes are only on this laptop.',

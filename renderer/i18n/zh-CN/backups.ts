@@ -90,6 +90,7 @@ export const backupsZhCN: typeof backupsEn = {
       full: '备份磁盘已满，请释放一些空间。',
       stalled: '最近的修改还没有备份。请检查备份文件夹能否打开。',
       unwritable: 'Raftpad 无法写入备份文件夹。',
+      unreadable: '这台电脑上有图片或文件已损坏，因此未能备份。请重新添加该文件，或清除它所在的笔记。',
     },
     overdue: (groups) => `${groups}已超过一周未能备份。`,
     offer: '有些笔记只保存在这台电脑上。',

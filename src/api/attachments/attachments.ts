@@ -55,6 +55,11 @@ export function typeOfAttachment(name: string): string {
   return name.slice(name.lastIndexOf('.') + 1);
 }
 
+/** The same content can have several names, which differ in their type. */
+export function hashOfAttachment(name: string): string {
+  return name.slice(0, name.lastIndexOf('.'));
+}
+
 export function isImageType(type: string): boolean {
   return Object.hasOwn(attachmentTypes, type);
 }
@@ -113,4 +118,11 @@ export function savedFileName(name: string, label: string): string {
 /** Returns the distinct attachment names that a text refers to, including those in code and in malformed Markdown. */
 export function attachmentsIn(text: string): string[] {
   return Array.from(new Set(text.match(addresses)), (address) => address.slice(prefix.length));
+}
+
+/** Like `attachmentsIn`, for a text that has been cut off. An address at its very end is left out: `.pn` may be `.png`. */
+export function attachmentsBeforeCut(text: string): string[] {
+  return [...text.matchAll(addresses)]
+    .filter(({ 0: address, index }) => index + address.length < text.length)
+    .map(([address]) => address.slice(prefix.length));
 }

@@ -6,7 +6,17 @@ import { messageOf } from '../../rpc/errors.ts';
 /** libuv has no code of its own for an unreachable network share on Windows. */
 const missingCodes: readonly (string | null)[] = ['ENOENT', 'UNKNOWN'];
 
+/** The backup lacks attachments whose files on this laptop are damaged or cannot be read. */
+export class UnreadableAttachmentsError extends Error {
+  override readonly name = 'UnreadableAttachmentsError';
+
+  constructor(count: number) {
+    super(`${count} of this laptop's attachments cannot be read`);
+  }
+}
+
 export function failureReasonOf(error: unknown): Exclude<BackupFailure['reason'], 'stalled'> {
+  if (error instanceof UnreadableAttachmentsError) return 'unreadable';
   const cause = rootCause(error);
   return isDiskFull(cause) ? 'full' : missingCodes.includes(errorCode(cause)) ? 'missing' : 'unwritable';
 }

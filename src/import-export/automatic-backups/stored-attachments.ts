@@ -1,7 +1,9 @@
 import { dirname } from 'node:path';
 import { runInSlices } from '../../system/time-slices.ts';
 import { hashOf } from '../../notebook/attachments/identify-image.ts';
-import { copyPath, markPath } from '../../lifecycle/backup-layout.ts';
+import { copyPath, hasCopyOf, markPath } from '../../lifecycle/backup-layout.ts';
+import { readHeld } from '../../lifecycle/save-backup.ts';
+import { UnreadableAttachmentsError } from './backup-failure.ts';
 import type { BackupStore } from './backup-store.ts';
 import type { SubjectSource } from './backup-subject.ts';
 import { withRoom } from './retention.ts';
@@ -12,6 +14,8 @@ const sliceMs = 4;
 
 interface WantedAttachment {
   readonly name: string;
+  /** Names with the same content may share it. */
+  readonly id: string;
   /** 0 if unknown. */
   readonly bytes: number;
 }
@@ -20,13 +24,17 @@ interface WantedAttachment {
 export class StoredAttachments {
   readonly #store: BackupStore;
   readonly #source: SubjectSource;
-  /** By ID. */
-  readonly #wanted = new Map<string, WantedAttachment>();
+  readonly #wanted: WantedAttachment[] = [];
+  readonly #wantedIds = new Set<string>();
 
   static async of(store: BackupStore, source: SubjectSource, names: ReadonlySet<string>): Promise<StoredAttachments> {
     const attachments = new StoredAttachments(store, source);
     await runInSlices(store.directory.clock, names.values(), sliceMs, {
-      each: (name) => attachments.#wanted.set(store.codec.idOf(name), { name, bytes: source.sizeOf(name) }),
+      each: (name) => {
+        const id = store.codec.idOf(name);
+        attachments.#wanted.push({ name, id, bytes: source.sizeOf(name) });
+        attachments.#wantedIds.add(id);
+      },
     });
     return attachments;
   }
@@ -39,7 +47,7 @@ export class StoredAttachments {
   /** Call this before writing the text, so that no backup ever names an attachment that is marked as unused. */
   async unmarkWanted(): Promise<void> {
     const shelved = [...(await this.#store.shelvedFiles())];
-    const paths = shelved.flatMap(([id, { marks }]) => (this.#wanted.has(id) ? marks.map(({ path }) => path) : []));
+    const paths = shelved.flatMap(([id, { marks }]) => (this.#wantedIds.has(id) ? marks.map(({ path }) => path) : []));
     for (const path of paths) await this.#store.remove(path);
     await this.#store.syncFolders(paths.map(dirname));
   }
@@ -48,7 +56,7 @@ export class StoredAttachments {
   async markOthers(counter: number): Promise<void> {
     const store = this.#store;
     const paths = [...(await store.shelvedFiles())].flatMap(([id, { marks }]) =>
-      this.#wanted.has(id) || marks.length > 0 ? [] : markPath(id, counter),
+      this.#wantedIds.has(id) || marks.length > 0 ? [] : markPath(id, counter),
     );
     for (const path of paths) await withRoom(store, 0, 0, () => store.touch(path));
     await store.syncFolders(paths.map(dirname));
@@ -59,29 +67,34 @@ export class StoredAttachments {
    *
    * @param spareBytes how much room to leave on the drive
    * @param checkDay also replaces the damaged ones, of which it reads those whose turn is on that day
+   * @throws UnreadableAttachmentsError once it has written all the others
    */
   async save(spareBytes: number, checkDay: number | null): Promise<void> {
     const store = this.#store;
     const shelved = await store.shelvedFiles();
-    const totalBytes = [...this.#wanted.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+    const totalBytes = this.#wanted.reduce((sum, { bytes }) => sum + bytes, 0);
     // A power of two, so that no attachment's turn always falls on a weekend.
     const cycleDays = 2 ** Math.max(0, Math.ceil(Math.log2(totalBytes / dailyCheckBytes)));
     const changedShelves = new Set<string>();
-    for (const [id, attachment] of [...this.#wanted].sort(([, a], [, b]) => a.bytes - b.bytes)) {
-      if ((shelved.get(id)?.copies.length ?? 0) > 0) {
+    let unreadable = 0;
+    for (const attachment of this.#wanted.toSorted((a, b) => a.bytes - b.bytes)) {
+      const { name, id } = attachment;
+      if (hasCopyOf(name, shelved.get(id))) {
         if (checkDay === null) continue;
         const hasTurn = (parseInt(id.slice(0, 6), 16) + checkDay) % cycleDays === 0;
         if (await (hasTurn ? this.#isIntact(attachment) : this.#isLongEnough(attachment)).catch(() => false)) continue;
       }
-      const content = await this.#source.attachments.read(attachment.name);
-      if (content === null) continue;
-      const path = copyPath(attachment.name, store.codec);
+      const content = await readHeld(this.#source.attachments, name).catch(() => 'damaged' as const);
+      if (content === 'damaged') unreadable += 1;
+      if (typeof content === 'string') continue;
+      const path = copyPath(name, store.codec);
       await withRoom(store, store.codec.storedBytes(content.length), spareBytes, () => store.put(path, content));
       changedShelves.add(dirname(path));
     }
     await store.syncFolders(changedShelves);
     // A cluster that has closed meanwhile no longer gave out its attachments.
     store.requireCurrent();
+    if (unreadable > 0) throw new UnreadableAttachmentsError(unreadable);
   }
 
   async #isIntact({ name }: WantedAttachment): Promise<boolean> {

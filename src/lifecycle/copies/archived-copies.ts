@@ -8,7 +8,7 @@ import { asMemberId } from '../../raft/types.ts';
 import { listArchiveFolders, listIfPresent, parseArchiveFolderName } from '../../storage/archive.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { ArchivedCopyRecord } from '../../storage/types.ts';
-import { AttachmentStore, type AttachmentReader } from '../../notebook/attachments/attachment-store.ts';
+import { AttachmentStore, type HeldAttachments } from '../../notebook/attachments/attachment-store.ts';
 import type { BackupSource } from '../save-backup.ts';
 import { copyBeingMerged } from '../repair/self-repair.ts';
 import { readArchive, type ArchivePlace } from './archive-contents.ts';
@@ -247,7 +247,7 @@ export class ArchivedCopies {
 export class ArchivedCopyNotes {
   readonly #cluster: { readonly id: string; readonly name: string };
   readonly #readable: ReadableNotes;
-  readonly #attachments: AttachmentReader;
+  readonly #attachments: HeldAttachments;
   readonly #waiting: ReadonlyMap<NoteId, NoteSession>;
   /** The text inserted by pending edits that do not apply to what is readable of their note. */
   readonly #unplaced: ReadonlyMap<NoteId, string>;
@@ -256,7 +256,7 @@ export class ArchivedCopyNotes {
     cluster: { readonly id: string; readonly name: string },
     readable: ReadableNotes,
     outbox: ReadonlyMap<string, Uint8Array>,
-    attachments: AttachmentReader,
+    attachments: HeldAttachments,
   ) {
     this.#cluster = cluster;
     this.#readable = readable;

@@ -3,7 +3,7 @@ import type { Damage, Phase } from '../../api/contract.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { makeDirectoryDurably } from '../../storage/files/durable-file.ts';
 import type { MemberFile } from '../../storage/types.ts';
-import { AttachmentStore, type AttachmentReader } from '../../notebook/attachments/attachment-store.ts';
+import { AttachmentStore, type HeldAttachments } from '../../notebook/attachments/attachment-store.ts';
 import { notesIn, openBackup } from '../open-backup.ts';
 import { type BackupSource, saveBackup } from '../save-backup.ts';
 import type { DamageDiagnosis } from '../../replica/disk/diagnose-damage.ts';
@@ -19,7 +19,7 @@ export class ReadOnlyNotes {
   readonly #ownName: string;
   readonly #damage: Damage;
   readonly #readable: ReadableNotes;
-  readonly #attachments: AttachmentReader;
+  readonly #attachments: HeldAttachments;
 
   static async read(
     { damage, salvaged }: Extract<DamageDiagnosis, { type: 'alone' }>,
@@ -37,7 +37,7 @@ export class ReadOnlyNotes {
     ownName: string,
     damage: Damage,
     readable: ReadableNotes,
-    attachments: AttachmentReader,
+    attachments: HeldAttachments,
   ) {
     this.#cluster = cluster;
     this.#ownName = ownName;

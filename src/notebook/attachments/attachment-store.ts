@@ -14,6 +14,8 @@ import { readIndex, writeIndex, type AttachmentMarks, type StoredAttachment } fr
 import { hashChunkBytes, hashOf, identifyAs, identifyImage, type Attachment } from './identify-image.ts';
 
 export type AttachmentReader = Pick<AttachmentStore, 'read'>;
+/** Also tells an attachment that is damaged from one that this laptop does not have. */
+export type HeldAttachments = Pick<AttachmentStore, 'read' | 'holds'>;
 
 const indexDelayMs = 5_000;
 const partialSuffix = '.partial';
@@ -56,6 +58,11 @@ export class AttachmentStore {
 
   get(name: string): StoredAttachment | undefined {
     return this.#entries.get(name);
+  }
+
+  /** Whether this laptop has the attachment, even if its file is damaged. */
+  async holds(name: string): Promise<boolean> {
+    return this.#entries.has(name) || (await this.#files.kindOf(join(this.#folder, name))) !== 'missing';
   }
 
   all(): StoredAttachment[] {

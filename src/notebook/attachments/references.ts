@@ -1,6 +1,6 @@
 /** Finds the attachments that notes refer to. Results are cached by the immutable objects that they came from. */
 import type { Text } from '@codemirror/state';
-import { attachmentsIn, maxAddressLength } from '../../api/attachments/attachments.ts';
+import { attachmentsBeforeCut, attachmentsIn, maxAddressLength } from '../../api/attachments/attachments.ts';
 import { earlierPassages, type VersionHistory } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
@@ -59,8 +59,9 @@ export function* referencesInVersionHistories(pasts: readonly VersionHistory[]):
 
 function* scanRevisions(past: VersionHistory): Generator<readonly string[], readonly string[]> {
   const names = new Set<string>();
-  for (const passage of earlierPassages(past, maxAddressLength)) {
-    for (const name of attachmentsIn(passage)) names.add(name);
+  // Only the character after an address shows where its type ends.
+  for (const { text, isCut } of earlierPassages(past, maxAddressLength + 1)) {
+    for (const name of isCut ? attachmentsBeforeCut(text) : attachmentsIn(text)) names.add(name);
     yield none;
   }
   return remember(past.revisions, [...names]);

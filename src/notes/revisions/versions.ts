@@ -38,15 +38,23 @@ export function* walkRevisions({ text, revisions }: VersionHistory): Generator<R
   }
 }
 
+/** A part of a version's text. */
+export interface VersionPassage {
+  readonly text: string;
+  /** True if the version continues after it, so that its last word may be incomplete. */
+  readonly isCut: boolean;
+}
+
 /**
  * Yields the passages where earlier versions differ from later ones. Any substring of any version, up to `length` code
  * units long, occurs in one of them or in the current text, even if it was deleted over several revisions.
  */
-export function* earlierPassages(past: VersionHistory, length: number): Generator<string> {
+export function* earlierPassages(past: VersionHistory, length: number): Generator<VersionPassage> {
   for (const { before, back } of walkRevisions(past)) {
-    const passages: string[] = [];
+    const passages: VersionPassage[] = [];
     back.iterChangedRanges((_fromA, _toA, from, to) => {
-      passages.push(before.sliceString(Math.max(0, from - length), to + length));
+      const end = to + length;
+      passages.push({ text: before.sliceString(Math.max(0, from - length), end), isCut: end < before.length });
     });
     yield* passages;
   }

@@ -1,6 +1,6 @@
 /** The rules for visitors' edits. Only the resulting text is checked, so it does not matter how the edit produces it. */
 import { ChangeSet, type Text } from '@codemirror/state';
-import { attachmentsIn } from '../../api/attachments/attachments.ts';
+import { attachmentsIn, hashOfAttachment } from '../../api/attachments/attachments.ts';
 import type { NoteResults } from '../../api/contract.ts';
 import { differsOnlyInComments } from '../../markdown/only-comments.ts';
 import { hasRemarks } from '../../markdown/remarks.ts';
@@ -78,9 +78,5 @@ export function* reviewEdit(
  * over an address.
  */
 export function attachmentHashes(text: Text): string[] {
-  return attachmentsIn(text.toString()).map(hashInName);
-}
-
-export function hashInName(name: string): string {
-  return name.slice(0, name.indexOf('.'));
+  return attachmentsIn(text.toString()).map(hashOfAttachment);
 }

@@ -1,4 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state';
+import { hashOfAttachment } from '../../api/attachments/attachments.ts';
 import type { NoteResults } from '../../api/contract.ts';
 import { visitLimits } from '../../api/visits/visitor.ts';
 import { templateTag } from '../../markdown/tags/tag-names.ts';
@@ -14,7 +15,7 @@ import type { ValidatedParams } from '../../rpc/server/rpc.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import { runInSlices } from '../../system/time-slices.ts';
 import type { ShareLink } from '../links/links-file.ts';
-import { attachmentHashes, hashInName, reviewEdit, type EditReview } from './edit-review.ts';
+import { attachmentHashes, reviewEdit, type EditReview } from './edit-review.ts';
 import { Corrections, reviewTyping, type TypedEdit, type TypingReview } from './unfinished-words.ts';
 import { claimName, VisitorComments } from './visitor-comments.ts';
 import { VisitorOriginals, type OriginalClaims } from './visitor-originals.ts';
@@ -89,7 +90,7 @@ export class VisitorEdits {
         tags: [templateTag, ...new Set(sharing.links.forTags().map(({ tag }) => tag))],
         attachments: new Set([
           ...(this.#cutAttachments.get(session) ?? []),
-          ...visitor.link.photos.map(({ name }) => hashInName(name)),
+          ...visitor.link.photos.map(({ name }) => hashOfAttachment(name)),
         ]),
         reviewer:
           visitor.link.access === 'write'

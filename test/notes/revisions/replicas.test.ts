@@ -234,6 +234,7 @@ function checkNote(state: NotesState, note: ModelNote): void {
     for (const image of imagesIn(before.toString())) images.add(image);
     seen.versions += 1;
   }
-  assert.deepEqual(new Set([...present, ...[...earlierPassages(past, 80)].flatMap(imagesIn)]), images);
+  const earlier = [...earlierPassages(past, 80)].flatMap(({ text }) => imagesIn(text));
+  assert.deepEqual(new Set([...present, ...earlier]), images);
   seen.earlierImages += images.size - new Set(present).size;
 }
