@@ -23,8 +23,7 @@ export async function describeBackup(
   const { file, description, recoveredTexts, listed } = backup;
   const notes = await notesIn(file, clock);
   const used = await attachmentsUsedBy({ notes, keepsInBin: () => true, recoveredTexts }, { clock });
-  const absent = new Set(used);
-  for (const name of listed) absent.delete(name);
+  const absent = used.difference(new Set(listed));
   try {
     for await (const { name, read } of file.copiesOf(absent))
       if (depth === 'names' || (await read()) !== null) absent.delete(name);

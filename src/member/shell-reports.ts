@@ -68,7 +68,7 @@ export function diagnosticsOf(member: Member): unknown {
 }
 
 function summaryOf(
-  { recordedCluster, lifecycle, archivedCopies, shareLinks, automaticBackups: { key: backupKey } }: Member,
+  { recordedCluster, lifecycle, archivedCopies, shareLinks, backupKeyring: { current: backupKey } }: Member,
   status: MemberStatus,
 ): MemberSummary {
   const { self, phase, cluster, joinRequests, onlyHereSinceMs, foundTexts, automaticBackups } = status;

@@ -9,10 +9,10 @@ export class InvariantError extends Error {
  * @param claim pass a function for per-entry checks, where formatting the message would cost more than the append
  */
 export function invariant(condition: boolean, claim: string | (() => string)): asserts condition {
-  if (!condition) throw new InvariantError(`Raft invariant broken: ${typeof claim === 'string' ? claim : claim()}`);
+  if (!condition) throw new InvariantError(`Invariant broken: ${typeof claim === 'string' ? claim : claim()}`);
 }
 
 /** Ends an exhaustive switch. */
 export function unreachable(value: never): never {
-  throw new InvariantError(`Raft invariant broken: unexpected ${JSON.stringify(value)}`);
+  throw new InvariantError(`Invariant broken: unexpected ${JSON.stringify(value)}`);
 }

@@ -1,7 +1,6 @@
 import type { ErrorCode } from '../api/contract.ts';
 import { SnapshotError } from '../notes/encoding/snapshot-error.ts';
-import { decisiveError, DiskFullError, errorCode, isOutOfDescriptors } from '../storage/errors.ts';
-import { BackupError } from '../storage/snapshot/backup-file.ts';
+import { BackupError, decisiveError, DiskFullError, errorCode, isOutOfDescriptors } from '../storage/errors.ts';
 import { ApiError, messageOf, obstacles } from './errors.ts';
 
 /**
@@ -32,4 +31,5 @@ const codeOf = {
   damaged: 'backup-damaged',
   newer: 'backup-newer',
   locked: 'backup-locked',
+  'not-downloaded': 'backup-not-downloaded',
 } as const satisfies Record<BackupError['problem'], ErrorCode>;

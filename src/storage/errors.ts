@@ -123,6 +123,25 @@ export class SnapshotDamagedError extends Error {
   }
 }
 
+/**
+ * - `damaged`: includes incomplete backups.
+ * - `newer`: written by a newer Raftpad.
+ * - `locked`: its key is unknown.
+ * - `not-downloaded`: a cloud drive only has it, or a file that it needs, online.
+ */
+export type BackupProblem = 'not-a-backup' | 'damaged' | 'newer' | 'locked' | 'not-downloaded';
+
+/** A file is not a usable backup. Nothing was changed. */
+export class BackupError extends Error {
+  override readonly name = 'BackupError';
+  readonly problem: BackupProblem;
+
+  constructor(problem: BackupProblem, message: string, cause?: unknown) {
+    super(message, { cause });
+    this.problem = problem;
+  }
+}
+
 /** The disk is full. The file is unchanged, so the caller can retry when there is space. */
 export class DiskFullError extends Error {
   override readonly name = 'DiskFullError';

@@ -160,10 +160,9 @@ describe('a headless member', () => {
 
   it('restores the latest backup in a folder, but asks first if the group had other laptops', async () => {
     const backupFolder = await laptops.folder();
-    const [ana, bo] = (await laptops.clusterOf(['Ana', 'Bo'].map((name) => ({ name, backupFolder })))) as [
-      MemberProcess,
-      MemberProcess,
-    ];
+    const [ana, bo] = (await laptops.clusterOf(
+      ['Ana', 'Bo'].map((name) => ({ name, backupFolder, backupKeyFile: 'none' })),
+    )) as [MemberProcess, MemberProcess];
     await bo.call('backup.now', {});
     await ana.call('backup.now', {});
     await writeNote(ana, 'Afternoon');
@@ -188,12 +187,17 @@ describe('a headless member', () => {
     const otherKeyFile = path.join(desk, 'other.txt');
     await writeFile(backupKeyFile, `# from age-keygen\n${backupKey}\n`);
     await writeFile(otherKeyFile, otherBackupKey);
-    const [plain] = (await laptops.clusterOf([{ name: 'Ana', backupFolder }])) as [MemberProcess];
+    const [plain] = (await laptops.clusterOf([{ name: 'Ana', backupFolder, backupKeyFile: 'none' }])) as [
+      MemberProcess,
+    ];
     await plain.call('backup.now', {});
     await plain.end('SIGTERM');
     const ana = await laptops.startIn(plain.dataDirectory, { name: 'Ana', backupFolder, backupKeyFile });
     const { name } = await ana.call('files.add', { path: otherKeyFile });
     await writeNote(ana, 'Lease', `[scan](attachments/${name})`);
+    const startOf = async (...options: string[]): Promise<string> =>
+      (await readFile((await Shell.of(ana).output('backup', desk, ...options)).trim(), 'latin1')).slice(0, 8);
+    expect([await startOf(), await startOf('--readable')]).toEqual(['age-encr', 'RAFTBKUP']);
     await ana.end('SIGTERM');
     await rm(path.join(backupFolder, globSync('*/attachments/*/*.age', { cwd: backupFolder })[0]!));
     const fresh = await laptops.start({ name: 'New' });
@@ -212,13 +216,18 @@ describe('a headless member', () => {
     const desk = await laptops.folder();
     const backupKeyFile = path.join(desk, 'key.txt');
     await writeFile(backupKeyFile, backupKey);
-    for (const options of [{ name: 'Ana', backupKeyFile }, { name: 'Bo' }]) {
+    for (const options of [
+      { name: 'Ana', backupKeyFile },
+      { name: 'Bo', backupKeyFile: 'none' },
+    ]) {
       const [member] = (await laptops.clusterOf([{ ...options, backupFolder }])) as [MemberProcess];
       await member.call('backup.now', {});
       await member.end('SIGTERM');
     }
     const shell = Shell.of(await laptops.start({ name: 'New' }));
 
+    const unasked = ['member', '--data-dir', path.join(desk, 'data'), '--no-mdns', '--backup-dir', backupFolder];
+    expect(await shell.run(...unasked)).toMatchObject(failure(64, 'or --backup-key none'));
     expect(await shell.run('restore', backupFolder)).toMatchObject(failure(77, 'Pass --key FILE'));
     expect(await shell.run('restore', backupFolder, '--laptop', 'Ana')).toMatchObject(failure(77, 'Pass --key FILE'));
     const wrong = await shell.feed(otherBackupKey, 'restore', backupFolder, '--key', '-');

@@ -279,14 +279,14 @@ async function useBackups(examples: ExampleRunner, ana: MemberProcess): Promise<
   await examples.run(ana, 'backup.read', { path, note: (await ana.call('notes.list', {})).notes[0]!.note });
   await examples.run(ana, 'backup.import', { path });
   const backupFolder = await laptops.folder();
-  const [dee] = (await laptops.clusterOf([{ name: 'Dee', backupFolder }])) as [MemberProcess];
+  const [dee] = (await laptops.clusterOf([{ name: 'Dee', backupFolder, backupKeyFile: 'none' }])) as [MemberProcess];
   await examples.run(dee, 'backup.now');
   await examples.run(dee, 'backup.scan', { path: backupFolder });
   await examples.run(dee, 'backup.recover', { path });
   await examples.run(dee, 'backup.unlock', { key: backupKey });
-  const [eva] = (await laptops.clusterOf([{ name: 'Eva', backupFolder }])) as [MemberProcess];
-  const { backups } = await examples.run(eva, 'backup.listUnused');
-  await examples.run(eva, 'backup.deleteUnused', { id: backups[0]!.id });
+  await dee.call('leave', { force: true });
+  const { backups } = await examples.run(dee, 'backup.listUnused');
+  await examples.run(dee, 'backup.deleteUnused', { id: backups[0]!.id });
   return path;
 }
 

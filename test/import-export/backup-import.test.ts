@@ -140,7 +140,7 @@ describe('A backup of private notes', () => {
 
   it('loses its bin when it is shared', async () => {
     const backupFolder = await laptops.folder();
-    const old = await laptops.start({ name: 'Old', listen: 'none', backupFolder });
+    const old = await laptops.start({ name: 'Old', listen: 'none', backupFolder, backupKeyFile: 'none' });
     const [fresh, bo] = await Promise.all([
       laptops.start({ name: 'New', listen: 'none' }),
       laptops.start({ name: 'Bo' }),

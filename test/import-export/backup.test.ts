@@ -3,7 +3,7 @@ import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../src/notes/supported-level.ts';
-import { readBackup } from '../../src/storage/snapshot/backup-file.ts';
+import { readBackup } from '../../src/lifecycle/backup-format/backup-file.ts';
 import type { NotesState } from '../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../src/notes/state/state-restorer.ts';
 import { idOf, joinAt, Laptops, type MemberProcess } from '../support/members/harness.ts';

@@ -73,10 +73,11 @@
   function words(what: Done): string {
     switch (what.type) {
       case 'saved': {
-        const { notes, waiting, missingImages, keptAs } = what.result;
+        const { notes, waiting, missingImages, keptAs, isEncrypted } = what.result;
         const missing = missingImages > 0 ? ` ${t.images.notInBackup(missingImages)}` : '';
         const kept = keptAs === undefined ? '' : ` ${t.backup.setAside.done(keptAs.replace(/^.*[/\\]/, ''))}`;
-        const saved = t.backup.saved(what.name, notes) + kept + missing;
+        const encrypted = isEncrypted ? ` ${t.backupKeys.manualIsEncrypted}` : '';
+        const saved = t.backup.saved(what.name, notes) + encrypted + kept + missing;
         if (waiting === 0) return saved;
         return `${saved} ${copy === undefined ? t.backup.savedWaiting : t.copies.savedWaiting(waiting)}`;
       }

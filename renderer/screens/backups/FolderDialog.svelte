@@ -118,6 +118,7 @@
                 {/if}
               </span>
               {#if backup.damaged.length > 0}<span class="warning">{words.laterDamaged}</span>{/if}
+              {#if backup.notDownloaded.length > 0}<span class="warning">{words.laterNotDownloaded}</span>{/if}
             </span>
           </label>
           <div class="gaps"><BackupGaps incompleteNotes={backup.incompleteNotes} missing={backup.missing} /></div>
@@ -131,6 +132,7 @@
       </p>
     {/if}
     {#if scanned.unreadable.length > 0}<p class="warning">{words.unreadable(scanned.unreadable)}</p>{/if}
+    {#if scanned.notDownloaded.length > 0}<p class="warning">{words.notDownloaded}</p>{/if}
     <label class="check">
       <input type="checkbox" class="tick-box" data-testid="keep-backing-up" bind:checked={keepsBackingUp} />
       {words.keepBackingUp}

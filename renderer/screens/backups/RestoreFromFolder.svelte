@@ -6,6 +6,7 @@
   import { Action } from '../../ui/action.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import UpdateOffer from '../shared/UpdateOffer.svelte';
+  import { whyNothingToRestore } from './restore-choices.ts';
 
   /** `isRow` is for the welcome screen. */
   let { isRow = false }: { isRow?: boolean } = $props();
@@ -54,7 +55,7 @@
   <UpdateOffer after={choosing.failure} />
 {:else if chosen !== null && isEmpty}
   <p class="error" role="alert" data-testid="restore-folder-error">
-    {chosen.found.unreadable.length > 0 ? t.restore.allDamaged : t.restore.noBackups}
+    {whyNothingToRestore(chosen.found)}
   </p>
 {:else if chosen !== null}
   {const { ticket, found } = $derived(chosen)}

@@ -61,6 +61,7 @@
           <span>
             <b>{nameOf(line)}</b>
             <span class="hint">{t.last(i18n.date(Date.parse(`${line.lastDate}T12:00`)))} · {stateOf(line)}</span>
+            {#if !line.isOwn}<span class="hint warning">{t.mayBeLast}</span>{/if}
           </span>
           <button
             type="button"
@@ -87,7 +88,7 @@
   >
     <p><b>{i18n.list([...new Set(chosen.map(nameOf))])}</b></p>
     <p>{t.confirmText}</p>
-    {#if chosen.some(({ isOwn }) => !isOwn)}<p class="warning">{t.notOwn}</p>{/if}
+    {#if chosen.some(({ isOwn }) => !isOwn)}<p class="warning">{t.mayBeLast}</p>{/if}
     {#if !isBackedUp}<p class="warning">{t.noOtherBackup}</p>{/if}
   </ConfirmDialog>
 {/if}

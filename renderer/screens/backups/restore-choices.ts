@@ -1,4 +1,4 @@
-import type { BackupLine, NearbyStatus } from '../../../src/api/contract.ts';
+import type { BackupLine, NearbyStatus, Results } from '../../../src/api/contract.ts';
 import type { RestoreAction, RestoreChoice, RestoreStep } from '../../../src/api/shell/guided-restore.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
@@ -30,6 +30,12 @@ export function nearbyGroupsOf(app: AppState, { clusterId, groupName }: RestoreC
   const clusters = app.member.nearby?.clusters ?? [];
   const same = clusters.filter(({ id }) => id === clusterId);
   return same.length > 0 ? same : clusters.filter(({ name }) => name === groupName);
+}
+
+export function whyNothingToRestore({ notDownloaded, unreadable }: Results['backup.scan']): string {
+  const t = i18n.messages.restore;
+  if (notDownloaded.length > 0) return t.notDownloaded;
+  return unreadable.length > 0 ? t.allDamaged : t.noBackups;
 }
 
 /** Returns why a step has failed, or null. */

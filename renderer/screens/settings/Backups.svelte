@@ -109,7 +109,11 @@
   {#if folder !== null && restore.unfinished.length === 0}<UnusedBackups {isBackedUp} />{/if}
   <p class="hint manual">
     {groups.isPrivate ? manual.privateOnly : manual.groupOnly}
-    {i18n.messages.backupKeys.manualIsReadable}
+    {#if encryption === 'on'}
+      {i18n.messages.backupKeys.manualIsEncrypted}
+    {:else if encryption !== 'inherited'}
+      {i18n.messages.backupKeys.manualIsReadable}
+    {/if}
   </p>
   <BackupActions {clusterName} canImport />
 </section>

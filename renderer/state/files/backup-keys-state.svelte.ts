@@ -75,12 +75,7 @@ export class BackupKeysState {
   async enter(typed: string, question: KeyQuestion): Promise<'unlocked' | 'mistyped' | 'other-key'> {
     const key = findBackupKey(typed);
     if (key === null) return 'mistyped';
-    try {
-      await this.#connection.call('backup.unlock', { key });
-    } catch (error) {
-      if (failureCode(error) === 'invalid-request') return 'mistyped';
-      throw error;
-    }
+    await this.#connection.call('backup.unlock', { key });
     await this.#shell.rememberBackupKey({ key });
     return (await question.opens()) ? 'unlocked' : 'other-key';
   }

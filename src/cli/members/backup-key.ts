@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import { findBackupKey } from '../../api/import-export/backup-key.ts';
+import { findBackupKeyInFile, keyFileAdvice } from '../../api/import-export/backup-key-file.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import type { RunningMember } from './running-member.ts';
 
@@ -15,11 +16,10 @@ export async function unlockBackups(member: RunningMember, file: string | undefi
   if (file === undefined) return;
   if (findBackupKey(file) !== null)
     throw new CommandFailure('usage', '--key needs the path of a file, not the key itself.');
-  const content = await (file === '-' ? text(process.stdin) : readFile(file, 'utf8')).catch(() => {
+  const content = await (file === '-' ? buffer(process.stdin) : readFile(file)).catch(() => {
     throw new CommandFailure('notFound', 'The file after --key cannot be read.');
   });
-  const key = findBackupKey(content);
-  if (key === null)
-    throw new CommandFailure('usage', '--key needs a file with one key, which begins with AGE-SECRET-KEY-1.');
+  const key = await findBackupKeyInFile(content);
+  if (key === null) throw new CommandFailure('usage', `--key ${keyFileAdvice}`);
   await member.call('backup.unlock', { key });
 }

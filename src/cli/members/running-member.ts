@@ -26,6 +26,7 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ['cannotWrite', ['disk-full', 'storage-failed', 'file-unwritable']],
   ['tryAgain', ['no-majority', 'busy', 'unreachable', 'too-many-waiting', 'stale-document', 'images-unsent']],
   ['tryAgain', ['no-successor', 'successor-unreachable', 'successor-behind', 'not-elected']],
+  ['tryAgain', ['backup-not-downloaded']],
   ['unconfirmed', ['timeout']],
   [
     'refused',

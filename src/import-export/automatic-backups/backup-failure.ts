@@ -1,10 +1,18 @@
 import type { BackupFailure } from '../../api/contract.ts';
-import { errorCode, isDiskFull } from '../../storage/errors.ts';
-import { BackupError } from '../../storage/snapshot/backup-file.ts';
+import { BackupError, errorCode, isDiskFull } from '../../storage/errors.ts';
 import { messageOf } from '../../rpc/errors.ts';
 
 /** libuv has no code of its own for an unreachable network share on Windows. */
 const missingCodes: readonly (string | null)[] = ['ENOENT', 'UNKNOWN'];
+
+/** Another folder has the path of the one that was chosen, such as the mount point of an unplugged drive. */
+export class WrongFolderError extends Error {
+  override readonly name = 'WrongFolderError';
+
+  constructor() {
+    super('this is not the folder that was chosen');
+  }
+}
 
 /** The backup lacks attachments whose files on this laptop are damaged or cannot be read. */
 export class UnreadableAttachmentsError extends Error {
@@ -16,6 +24,7 @@ export class UnreadableAttachmentsError extends Error {
 }
 
 export function failureReasonOf(error: unknown): Exclude<BackupFailure['reason'], 'stalled'> {
+  if (error instanceof WrongFolderError) return 'missing';
   if (error instanceof UnreadableAttachmentsError) return 'unreadable';
   const cause = rootCause(error);
   return isDiskFull(cause) ? 'full' : missingCodes.includes(errorCode(cause)) ? 'missing' : 'unwritable';

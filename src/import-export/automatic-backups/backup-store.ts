@@ -4,24 +4,30 @@ import { listIfPresent } from '../../storage/archive.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { errorCode, nullIfMissing } from '../../storage/errors.ts';
 import { temporaryPathBeside } from '../../storage/files/temporary-names.ts';
-import type { BackupCodec } from '../../storage/snapshot/backup-codec.ts';
+import { readWithCodec, type BackupCodec } from '../../lifecycle/backup-format/backup-codec.ts';
 import {
   attachmentsFolder,
-  datedFilesIn,
-  earlierFilesIn,
+  storedFilesIn,
+  chainedFilesIn,
+  copyPath,
+  labelFromName,
+  labelName,
   listShelf,
   shelves,
   storeName,
   type DatedFile,
   type ShelvedFiles,
-} from '../../lifecycle/backup-layout.ts';
+  type StoreLabel,
+} from '../../lifecycle/backup-format/backup-layout.ts';
 import { requireOutsideDataDirectory } from '../shared/user-files.ts';
+import { WrongFolderError } from './backup-failure.ts';
 
 /** One member's backups of one group. */
 export interface StoreOwner {
   /** See `seriesTag`. */
   readonly tag: string;
   readonly groupName: string;
+  label(): Promise<StoreLabel>;
   /** Throws once the backup has been abandoned, after which nothing may be added or deleted. */
   requireCurrent(): void;
 }
@@ -37,6 +43,8 @@ export class BackupStore {
   readonly path: string;
   readonly codec: BackupCodec;
   readonly directory: DataDirectory;
+  /** The attachments whose copies have failed a check, and have not been written again yet. */
+  readonly damagedCopies = new Set<string>();
   readonly #owner: StoreOwner;
 
   constructor(folder: string, owner: StoreOwner, codec: BackupCodec, directory: DataDirectory) {
@@ -48,15 +56,14 @@ export class BackupStore {
 
   /**
    * A path does not identify the folder, because drive letters are reused and an unplugged drive may leave its mount point
-   * behind. So this throws ENOENT unless the folder has this laptop's marker or backups, or `isNew` is set.
+   * behind. So this throws WrongFolderError unless the folder has this laptop's marker or backups, or `isNew` is set.
    */
   async requireFolder(marker: { readonly id: string; readonly isNew: boolean }): Promise<void> {
     const { files } = this.directory;
     const folder = dirname(this.path);
     const markerName = backupMarkerName(marker.id);
     if ((await files.list(folder)).includes(markerName)) return;
-    if (!marker.isNew && (await this.datedFiles()).length === 0)
-      throw Object.assign(new Error('This is not the folder that was chosen.'), { code: 'ENOENT' });
+    if (!marker.isNew && (await this.datedFiles()).length === 0) throw new WrongFolderError();
     await this.touch(join('..', markerName));
     await files.syncDirectory(folder);
   }
@@ -75,14 +82,24 @@ export class BackupStore {
     await this.syncFolders([attachmentsFolder, '.', '..']);
   }
 
+  /** Writes the owner's label in place of any other. */
+  async updateLabel(): Promise<void> {
+    const wanted = labelName(await this.#owner.label());
+    const present = (await this.directory.files.list(this.path)).filter((name) => labelFromName(name) !== null);
+    if (present.some((name) => name.includes(wanted))) return;
+    await this.touch(wanted);
+    for (const name of present) await this.remove(name);
+    await this.syncFolders(['.']);
+  }
+
   /** Returns the newest first. The owner's files from releases 0.9 and 0.10 come last, unless someone has renamed them. */
   async datedFiles(): Promise<DatedFile[]> {
     const { files } = this.directory;
     const prefix = earlierPrefix(this.#owner.groupName);
-    const earlier = earlierFilesIn(await files.list(dirname(this.path)))
+    const chained = chainedFilesIn(await files.list(dirname(this.path)))
       .filter((file) => file.tag === this.#owner.tag && file.prefix === prefix)
       .map((file) => ({ ...file, name: join('..', file.name) }));
-    return [...datedFilesIn(await listIfPresent(this.path, files)), ...earlier];
+    return [...storedFilesIn(await listIfPresent(this.path, files)), ...chained];
   }
 
   /** Lists the attachments by ID. */
@@ -93,9 +110,9 @@ export class BackupStore {
     return found;
   }
 
-  /** Returns the plain content. Throws like `BackupCodec.read`. */
+  /** Returns the plain content. Throws like `BackupCodec.unlock`. */
   read(path: string): Promise<Uint8Array> {
-    return this.codec.read(this.at(path), this.directory.files);
+    return readWithCodec(this.codec, this.at(path), this.directory.files);
   }
 
   /**
@@ -109,7 +126,7 @@ export class BackupStore {
     const file = await files.open(this.at(temporary), 'create');
     try {
       await this.codec
-        .write(file, content)
+        .write(file, [content])
         .then(() => file.sync())
         .finally(() => file.close());
       await verify?.(temporary);
@@ -137,6 +154,11 @@ export class BackupStore {
 
   async syncFolders(folders: Iterable<string>): Promise<void> {
     for (const folder of new Set(folders)) await this.directory.files.syncDirectory(this.at(folder));
+  }
+
+  /** Checks the size of an attachment's copy. True if it is only there under another name, as a placeholder is. */
+  async isLongEnough(attachment: string, plainBytes: number): Promise<boolean> {
+    return ((await this.sizeOf(copyPath(attachment, this.codec))) ?? Infinity) >= this.codec.storedBytes(plainBytes);
   }
 
   /** Returns null if the file is missing. */

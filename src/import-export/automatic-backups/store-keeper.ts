@@ -1,11 +1,11 @@
 import { logger } from '../../system/logger.ts';
-import { localDay } from '../../lifecycle/backup-layout.ts';
-import type { AutomaticOrigin } from '../../lifecycle/backup-metadata.ts';
+import { localDay } from '../../lifecycle/backup-format/backup-layout.ts';
+import type { AutomaticOrigin } from '../../lifecycle/backup-format/backup-metadata.ts';
 import { attachmentsUsedBy, captureBackup } from '../../lifecycle/save-backup.ts';
 import { describeFailure } from './backup-failure.ts';
 import type { BackupStore } from './backup-store.ts';
 import type { SubjectSource } from './backup-subject.ts';
-import { removeExpired } from './retention.ts';
+import { StorePruner } from './store-pruner.ts';
 import { StoredAttachments } from './stored-attachments.ts';
 import { StoredText } from './stored-text.ts';
 
@@ -25,28 +25,31 @@ export class StoreKeeper {
     return this.#text.bytes;
   }
 
+  /** Creates the store if it is new. */
+  async prepare(source: SubjectSource): Promise<void> {
+    await new StorePruner(this.store, source).withRoom(0, 0, async () => {
+      await this.store.prepare();
+      await this.store.updateLabel();
+    });
+  }
+
   /**
-   * Writes the text, and deletes what has expired. It comes before the attachments, so that neither a full drive nor
-   * quitting keeps it from being saved.
+   * Writes the text. It comes before the attachments, so that neither a full drive nor quitting keeps it from being saved.
    *
-   * @returns the file's name, and a function that writes the attachments
+   * @returns the file's name, and a function that writes the attachments and deletes what has expired
    */
   async saveText(
     source: SubjectSource,
     savedBy: string,
     origin: AutomaticOrigin,
-  ): Promise<{ readonly file: string; readonly saveAttachments: () => Promise<void> }> {
+  ): Promise<{ readonly file: string; readonly complete: () => Promise<void> }> {
     const backup = await captureBackup(source, savedBy, this.store.directory);
-    const attachments = await StoredAttachments.of(this.store, source, backup.attachments);
+    const pruner = new StorePruner(this.store, source);
+    const attachments = await StoredAttachments.of(this.store, source, pruner, backup.attachments);
     await attachments.unmarkWanted();
-    const file = await this.#text.save(backup, origin);
-    try {
-      await attachments.markOthers(file.counter);
-      await removeExpired(this.store);
-    } catch (error) {
-      logger.warn(`old backups are kept until after the next one: ${describeFailure(error)}`);
-    }
-    return { file: file.name, saveAttachments: () => this.#save(attachments) };
+    const file = await this.#text.save(backup, origin, pruner);
+    await attachments.markOthers(file.counter).catch(warnOfLeftovers);
+    return { file: file.name, complete: () => this.#complete(file.name, attachments, pruner) };
   }
 
   /** Whether a dated file is still there. Once a day, it must also open. */
@@ -54,20 +57,33 @@ export class StoreKeeper {
     return this.#text.has(file, this.#checkedDay === this.#today ? 'name' : 'content');
   }
 
-  /** Writes the attachments that the store lacks for a text that it already has. */
-  async completeAttachments(source: SubjectSource): Promise<void> {
+  /** Writes what the store lacks for a text that it already has, and deletes what has expired. */
+  async complete(file: string, source: SubjectSource): Promise<void> {
+    const pruner = new StorePruner(this.store, source);
     const names = await attachmentsUsedBy(source, this.store.directory);
-    await this.#save(await StoredAttachments.of(this.store, source, names));
+    await this.store.updateLabel();
+    await this.#complete(file, await StoredAttachments.of(this.store, source, pruner, names), pruner);
   }
 
-  async #save(attachments: StoredAttachments): Promise<void> {
-    const checkDay = this.#checkedDay === this.#today ? null : this.#today;
-    // Tomorrow's text must fit beside today's.
-    await attachments.save(2 * this.textBytes, checkDay);
-    this.#checkedDay = checkDay ?? this.#checkedDay;
+  async #complete(file: string, attachments: StoredAttachments, pruner: StorePruner): Promise<void> {
+    const today = this.#today;
+    if (this.#checkedDay !== today) await attachments.check(today);
+    this.#checkedDay = today;
+    let whole: string | null = null;
+    try {
+      // Tomorrow's text must fit beside today's.
+      await attachments.save(2 * this.textBytes);
+      whole = file;
+    } finally {
+      await pruner.removeExpired(whole).catch(warnOfLeftovers);
+    }
   }
 
   get #today(): number {
     return localDay(this.store.directory.clock.dateMs());
   }
+}
+
+function warnOfLeftovers(error: unknown): void {
+  logger.warn(`old backups are kept until after the next one: ${describeFailure(error)}`);
 }

@@ -1,12 +1,12 @@
 import { dirname } from 'node:path';
 import { runInSlices } from '../../system/time-slices.ts';
 import { hashOf } from '../../notebook/attachments/identify-image.ts';
-import { copyPath, hasCopyOf, markPath } from '../../lifecycle/backup-layout.ts';
+import { copyPath, hasCopyOf, markPath } from '../../lifecycle/backup-format/backup-layout.ts';
 import { readHeld } from '../../lifecycle/save-backup.ts';
 import { UnreadableAttachmentsError } from './backup-failure.ts';
 import type { BackupStore } from './backup-store.ts';
 import type { SubjectSource } from './backup-subject.ts';
-import { withRoom } from './retention.ts';
+import type { StorePruner } from './store-pruner.ts';
 
 /** About this much is read back each day. A cloud drive may have to download it. */
 const dailyCheckBytes = 32e6;
@@ -24,11 +24,17 @@ interface WantedAttachment {
 export class StoredAttachments {
   readonly #store: BackupStore;
   readonly #source: SubjectSource;
+  readonly #pruner: StorePruner;
   readonly #wanted: WantedAttachment[] = [];
   readonly #wantedIds = new Set<string>();
 
-  static async of(store: BackupStore, source: SubjectSource, names: ReadonlySet<string>): Promise<StoredAttachments> {
-    const attachments = new StoredAttachments(store, source);
+  static async of(
+    store: BackupStore,
+    source: SubjectSource,
+    pruner: StorePruner,
+    names: ReadonlySet<string>,
+  ): Promise<StoredAttachments> {
+    const attachments = new StoredAttachments(store, source, pruner);
     await runInSlices(store.directory.clock, names.values(), sliceMs, {
       each: (name) => {
         const id = store.codec.idOf(name);
@@ -39,9 +45,10 @@ export class StoredAttachments {
     return attachments;
   }
 
-  private constructor(store: BackupStore, source: SubjectSource) {
+  private constructor(store: BackupStore, source: SubjectSource, pruner: StorePruner) {
     this.#store = store;
     this.#source = source;
+    this.#pruner = pruner;
   }
 
   /** Call this before writing the text, so that no backup ever names an attachment that is marked as unused. */
@@ -58,37 +65,47 @@ export class StoredAttachments {
     const paths = [...(await store.shelvedFiles())].flatMap(([id, { marks }]) =>
       this.#wantedIds.has(id) || marks.length > 0 ? [] : markPath(id, counter),
     );
-    for (const path of paths) await withRoom(store, 0, 0, () => store.touch(path));
+    for (const path of paths) await this.#pruner.withRoom(0, 0, () => store.touch(path));
     await store.syncFolders(paths.map(dirname));
+  }
+
+  /** Looks for damaged copies, which `save` replaces. It compares all sizes, and reads those whose turn is on this day. */
+  async check(day: number): Promise<void> {
+    const store = this.#store;
+    const shelved = await store.shelvedFiles();
+    const totalBytes = this.#wanted.reduce((sum, { bytes }) => sum + bytes, 0);
+    // A power of two, so that no attachment's turn always falls on a weekend.
+    const cycleDays = 2 ** Math.max(0, Math.ceil(Math.log2(totalBytes / dailyCheckBytes)));
+    for (const { name, id, bytes } of this.#wanted) {
+      if (!hasCopyOf(name, shelved.get(id))) continue;
+      const hasTurn = (parseInt(id.slice(0, 6), 16) + day) % cycleDays === 0;
+      const isGood = await (hasTurn ? this.#isIntact(name) : store.isLongEnough(name, bytes)).catch(() => false);
+      if (!isGood) store.damagedCopies.add(name);
+      else if (hasTurn) store.damagedCopies.delete(name);
+    }
   }
 
   /**
    * Writes those that the store lacks, smallest first.
    *
    * @param spareBytes how much room to leave on the drive
-   * @param checkDay also replaces the damaged ones, of which it reads those whose turn is on that day
    * @throws UnreadableAttachmentsError once it has written all the others
    */
-  async save(spareBytes: number, checkDay: number | null): Promise<void> {
+  async save(spareBytes: number): Promise<void> {
     const store = this.#store;
     const shelved = await store.shelvedFiles();
-    const totalBytes = this.#wanted.reduce((sum, { bytes }) => sum + bytes, 0);
-    // A power of two, so that no attachment's turn always falls on a weekend.
-    const cycleDays = 2 ** Math.max(0, Math.ceil(Math.log2(totalBytes / dailyCheckBytes)));
+    const lacking = this.#wanted.filter(
+      ({ name, id }) => !hasCopyOf(name, shelved.get(id)) || store.damagedCopies.has(name),
+    );
     const changedShelves = new Set<string>();
     let unreadable = 0;
-    for (const attachment of this.#wanted.toSorted((a, b) => a.bytes - b.bytes)) {
-      const { name, id } = attachment;
-      if (hasCopyOf(name, shelved.get(id))) {
-        if (checkDay === null) continue;
-        const hasTurn = (parseInt(id.slice(0, 6), 16) + checkDay) % cycleDays === 0;
-        if (await (hasTurn ? this.#isIntact(attachment) : this.#isLongEnough(attachment)).catch(() => false)) continue;
-      }
+    for (const { name } of lacking.sort((a, b) => a.bytes - b.bytes)) {
       const content = await readHeld(this.#source.attachments, name).catch(() => 'damaged' as const);
       if (content === 'damaged') unreadable += 1;
       if (typeof content === 'string') continue;
       const path = copyPath(name, store.codec);
-      await withRoom(store, store.codec.storedBytes(content.length), spareBytes, () => store.put(path, content));
+      await this.#pruner.withRoom(store.codec.storedBytes(content.length), spareBytes, () => store.put(path, content));
+      store.damagedCopies.delete(name);
       changedShelves.add(dirname(path));
     }
     await store.syncFolders(changedShelves);
@@ -97,13 +114,7 @@ export class StoredAttachments {
     if (unreadable > 0) throw new UnreadableAttachmentsError(unreadable);
   }
 
-  async #isIntact({ name }: WantedAttachment): Promise<boolean> {
+  async #isIntact(name: string): Promise<boolean> {
     return name.startsWith(await hashOf(await this.#store.read(copyPath(name, this.#store.codec))));
-  }
-
-  /** True if the file is only there under another name, as a placeholder is. */
-  async #isLongEnough({ name, bytes }: WantedAttachment): Promise<boolean> {
-    const { codec } = this.#store;
-    return ((await this.#store.sizeOf(copyPath(name, codec))) ?? Infinity) >= codec.storedBytes(bytes);
   }
 }

@@ -1,18 +1,18 @@
-import { encodeAutomaticBackup } from '../../storage/snapshot/backup-file.ts';
+import { encodeAutomaticBackup } from '../../lifecycle/backup-format/backup-file.ts';
 import { changesSince } from '../../storage/snapshot/snapshot-changes.ts';
 import { interruptible } from '../../consensus/snapshot-format.ts';
-import { datedFile, localDay, type DatedFile } from '../../lifecycle/backup-layout.ts';
-import { encodeMetadata, type AutomaticOrigin } from '../../lifecycle/backup-metadata.ts';
-import { readPart } from '../../lifecycle/backup-part.ts';
-import { joinData } from '../../lifecycle/backup-records.ts';
+import { storedFile, localDay, type StoredFile } from '../../lifecycle/backup-format/backup-layout.ts';
+import { encodeMetadata, type AutomaticOrigin } from '../../lifecycle/backup-format/backup-metadata.ts';
+import { readPart } from '../../lifecycle/backup-format/backup-part.ts';
+import { joinData } from '../../lifecycle/backup-format/backup-records.ts';
 import { baseData, openBackup } from '../../lifecycle/open-backup.ts';
 import type { CapturedBackup } from '../../lifecycle/save-backup.ts';
 import type { BackupStore } from './backup-store.ts';
-import { withRoom } from './retention.ts';
+import type { StorePruner } from './store-pruner.ts';
 
 /** The latest file with all the text. */
 interface Base {
-  readonly file: DatedFile;
+  readonly file: StoredFile;
   readonly bytes: number;
   /** Once the changes add up to the size of the text, writing all of it again is cheaper. */
   bytesSince: number;
@@ -33,13 +33,13 @@ export class StoredText {
   }
 
   /** Resolves once the file is durable and has been read back. */
-  async save(backup: CapturedBackup, origin: AutomaticOrigin): Promise<DatedFile> {
+  async save(backup: CapturedBackup, origin: AutomaticOrigin, pruner: StorePruner): Promise<StoredFile> {
     const store = this.#store;
     const { clock, compression } = store.directory;
     const day = localDay(backup.metadata.savedAtMs);
     const earlier = await this.#baseDataOn(day);
     const base = earlier && this.#base;
-    const file = datedFile(day, origin.counter, base?.file.counter);
+    const file = storedFile(day, origin.counter, base?.file.counter);
     const data = joinData(backup.records(), backup.state());
     const content = await encodeAutomaticBackup(
       backup.index,
@@ -50,7 +50,7 @@ export class StoredText {
     const bytes = store.codec.storedBytes(content.length);
     const readBack = async (written: string): Promise<void> =>
       void (await readPart(store.at(written), store.directory));
-    await withRoom(store, bytes, 0, () => store.put(file.name, content, readBack));
+    await pruner.withRoom(bytes, 0, () => store.put(file.name, content, readBack));
     await store.syncFolders(['.']);
     if (base === null) this.#base = { file, bytes, bytesSince: 0 };
     else base.bytesSince += bytes;

@@ -1,24 +1,28 @@
 /**
- * The automatic backups in a folder that this laptop will never expire: those of a lost laptop, a left group or a former
- * key. A colleague's backups in a shared folder look like a lost laptop's, so only a person can decide to delete them.
+ * The automatic backups in a folder that no laptop will expire: those of a lost laptop, a left group or a former key. They
+ * may be all that is left of some notes, so only a person can decide to delete them.
  */
 import { join } from 'node:path';
 import type { UnusedBackups } from '../../api/import-export/backups.ts';
 import { listIfPresent } from '../../storage/archive.ts';
-import { isEncryptedFile, type BackupCodec } from '../../storage/snapshot/backup-codec.ts';
+import { isEncryptedFile, type BackupCodec } from '../../lifecycle/backup-format/backup-codec.ts';
 import {
   attachmentsFolder,
   dateOf,
-  datedFilesIn,
-  earlierFilesIn,
+  storedFilesIn,
+  chainedFilesIn,
   isStoreName,
+  labelIn,
+  localDay,
   storeName,
   type DatedFile,
-} from '../../lifecycle/backup-layout.ts';
-import type { BackupMetadata } from '../../lifecycle/backup-metadata.ts';
-import { readMetadata, type BackupReadingPorts } from '../../lifecycle/backup-part.ts';
+  type StoreLabel,
+} from '../../lifecycle/backup-format/backup-layout.ts';
+import type { BackupMetadata } from '../../lifecycle/backup-format/backup-metadata.ts';
+import { readMetadata, type BackupReadingPorts } from '../../lifecycle/backup-format/backup-part.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import { fileError } from '../../rpc/file-errors.ts';
+import { isAbandoned, type OtherLaptops, type SeriesFacts } from './abandoned-backups.ts';
 import { earlierPrefix } from './backup-store.ts';
 
 /** A laptop that backs up into a folder. */
@@ -27,19 +31,20 @@ export interface FolderUser {
   /** The ID in its marker. */
   readonly laptop: string;
   readonly codec: BackupCodec;
-  /** The store of the member that is asking. */
-  readonly ownStore: string | null;
+  /** The `seriesTag` of the member that is asking. */
+  readonly ownSeries: string | null;
+  readonly others: OtherLaptops;
   /** Whether another of the app's members is in this cluster. */
   isSibling(cluster: string): boolean;
 }
 
 /** A store, or the files that release 0.9 or 0.10 wrote for one member and group. */
-interface Series {
+interface Series extends SeriesFacts {
   readonly id: string;
   /** Null for files from those releases. */
   readonly store: string | null;
   /** Newest first, named by their paths within the folder. */
-  readonly files: readonly [DatedFile, ...DatedFile[]];
+  readonly files: readonly DatedFile[];
   readonly isReadable: boolean;
   /** Null if no file opens. */
   readonly metadata: BackupMetadata | null;
@@ -47,9 +52,9 @@ interface Series {
 
 /** Throws ApiError. */
 export async function listUnusedBackups(user: FolderUser, ports: BackupReadingPorts): Promise<UnusedBackups[]> {
-  return (await findUnused(user, ports)).map(({ id, files, isReadable, metadata, isOwn }) => ({
+  return (await findUnused(user, ports)).map(({ id, lastDay, isReadable, metadata, isOwn }) => ({
     id,
-    lastDate: dateOf(files[0].day),
+    lastDate: dateOf(lastDay),
     isReadable,
     isOwn,
     clusterName: metadata?.cluster.name ?? null,
@@ -76,59 +81,87 @@ async function findUnused(
   user: FolderUser,
   ports: BackupReadingPorts,
 ): Promise<(Series & { readonly isOwn: boolean })[]> {
-  const names = await ports.files.list(user.folder).catch((error: unknown) => {
-    throw fileError(error, 'file-unreadable');
-  });
-  const stores: Series[] = [];
-  for (const store of names.filter((name) => isStoreName(name) && name !== user.ownStore)) {
-    const dated = datedFilesIn(await listIfPresent(join(user.folder, store), ports.files).catch(() => []));
-    const files = dated.map((file) => ({ ...file, name: join(store, file.name) }));
-    stores.push(...(await describeSeries({ id: store, store }, files, user.folder, ports)));
-  }
-  const inUse = new Set([user.ownStore, ...siblingStores(stores, user)]);
-  const unused = stores.filter(({ id }) => !inUse.has(id)).map((series) => ({ ...series, isOwn: isOwn(series, user) }));
-  for (const [id, files] of Map.groupBy(earlierFilesIn(names), ({ prefix, tag }) => `${prefix} (auto ${tag})`)) {
-    for (const series of await describeSeries({ id, store: null }, files, user.folder, ports)) {
-      const { tag = '', prefix } = files[0] ?? {};
-      const isContinued = inUse.has(storeName(tag, user.codec));
-      const expires = isContinued && prefix === earlierPrefix(series.metadata?.cluster.name ?? '');
-      // Someone who has chosen a key should not have to wait five weeks.
-      if (!expires || user.codec.isEncrypted) unused.push({ ...series, isOwn: isContinued || isOwn(series, user) });
-    }
-  }
-  return unused.sort((a, b) => b.files[0].day - a.files[0].day);
+  const ownStore = user.ownSeries === null ? null : storeName(user.ownSeries, user.codec);
+  const all = await seriesIn(user.folder, ownStore, ports);
+  const inUse = new Set([user.ownSeries, ...siblingSeries(all, user)]);
+  const today = localDay(ports.clock.dateMs());
+  return all
+    .map((series) => ({
+      ...series,
+      isOwn: series.laptop === user.laptop || (series.tag !== null && inUse.has(series.tag)),
+    }))
+    .filter((series) => (series.isOwn ? !isKeptUp(series, inUse, user) : isAbandoned(series, all, user.others, today)))
+    .sort((a, b) => b.lastDay - a.lastDay);
 }
 
-function isOwn({ metadata }: Series, { laptop }: FolderUser): boolean {
-  return metadata?.automatic?.laptop === laptop;
+/** Whether one of this laptop's members still expires these backups of its own. */
+function isKeptUp(series: Series, inUse: ReadonlySet<string | null>, { codec }: FolderUser): boolean {
+  const { tag, metadata, files } = series;
+  // Without its metadata, nothing shows that a store with the current key is of a group that was left.
+  if (series.store !== null) return hasKey(series, codec) && (inUse.has(tag) || metadata === null);
+  const prefix = earlierPrefix(metadata?.cluster.name ?? '');
+  const isRenamed = files.some((file) => file.kind === 'chained' && file.prefix !== prefix);
+  // Someone who has chosen a key should not have to wait five weeks for these readable files to expire.
+  return inUse.has(tag) && !isRenamed && !codec.isEncrypted;
 }
 
-/** Returns this laptop's newest store with the current key for each of the app's other groups. */
-function siblingStores(stores: readonly Series[], user: FolderUser): string[] {
-  const byCluster = new Map<string, string>();
-  for (const series of stores.toSorted((a, b) => a.files[0].counter - b.files[0].counter)) {
-    const { cluster, automatic } = series.metadata ?? {};
-    const hasCurrentKey = series.id === storeName(automatic?.series ?? '', user.codec);
-    if (cluster !== undefined && hasCurrentKey && user.isSibling(cluster.id) && isOwn(series, user))
-      byCluster.set(cluster.id, series.id);
+function hasKey({ store, tag }: Series, codec: BackupCodec): boolean {
+  return tag !== null && store === storeName(tag, codec);
+}
+
+/** Returns the tag of this laptop's newest store with the current key, for each of the app's other groups. */
+function siblingSeries(all: readonly Series[], user: FolderUser): (string | null)[] {
+  const byCluster = new Map<string, string | null>();
+  for (const series of all.toSorted((a, b) => a.lastAtMs - b.lastAtMs)) {
+    const cluster = series.metadata?.cluster.id;
+    const isCurrent = series.laptop === user.laptop && hasKey(series, user.codec);
+    if (isCurrent && cluster !== undefined && user.isSibling(cluster)) byCluster.set(cluster, series.tag);
   }
   return [...byCluster.values()];
 }
 
+/** Leaves out the store that the member is writing to. */
+async function seriesIn(folder: string, ownStore: string | null, ports: BackupReadingPorts): Promise<Series[]> {
+  const names = await ports.files.list(folder).catch((error: unknown) => {
+    throw fileError(error, 'file-unreadable');
+  });
+  const found: Series[] = [];
+  for (const store of names.filter((name) => isStoreName(name) && name !== ownStore)) {
+    const inside = await listIfPresent(join(folder, store), ports.files).catch(() => []);
+    const files = storedFilesIn(inside).map((file) => ({ ...file, name: join(store, file.name) }));
+    found.push(...(await describeSeries({ id: store, store, files }, labelIn(inside), folder, ports)));
+  }
+  for (const [id, files] of Map.groupBy(chainedFilesIn(names), ({ prefix, tag }) => `${prefix} (auto ${tag})`))
+    found.push(...(await describeSeries({ id, store: null, files }, null, folder, ports)));
+  return found;
+}
+
 async function describeSeries(
-  identity: Pick<Series, 'id' | 'store'>,
-  [newest, ...older]: readonly DatedFile[],
+  series: Pick<Series, 'id' | 'store' | 'files'>,
+  label: StoreLabel | null,
   folder: string,
   ports: BackupReadingPorts,
 ): Promise<Series[]> {
+  const [newest] = series.files;
   if (newest === undefined) return [];
-  const files = [newest, ...older] as const;
   let isReadable = true;
   let metadata: BackupMetadata | null = null;
-  for (const { name } of files) {
+  for (const { name } of series.files) {
     isReadable &&= !(await isEncryptedFile(join(folder, name), ports.files).catch(() => false));
     metadata = await readMetadata(join(folder, name), ports).catch(() => null);
     if (metadata !== null) break;
   }
-  return [{ ...identity, files, isReadable, metadata }];
+  const origin = label ?? metadata?.automatic;
+  return [
+    {
+      ...series,
+      isReadable,
+      metadata,
+      laptop: origin?.laptop ?? null,
+      tag: newest.kind === 'chained' ? newest.tag : (origin?.series ?? null),
+      lastDay: newest.day,
+      // Counters follow the date.
+      lastAtMs: newest.kind === 'stored' ? newest.counter : (metadata?.savedAtMs ?? 0),
+    },
+  ];
 }

@@ -12,7 +12,7 @@ import { nextTurn } from '../../system/clock.ts';
 import type { TimeLimit } from '../../system/time-limits.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { referencesIn } from '../../notebook/attachments/references.ts';
-import type { UnsentCommand } from '../../lifecycle/backup-metadata.ts';
+import type { UnsentCommand } from '../../lifecycle/backup-format/backup-metadata.ts';
 import { supplyAttachments } from '../../lifecycle/cluster-bootstrap.ts';
 import type { OpenedBackup } from '../../lifecycle/open-backup.ts';
 

@@ -22,7 +22,11 @@ export const backupRefresh: Feature = async (laptops, inputs) => {
     await edit(alone, shortNoteId(number), [{ from: 0, to: 0, insert: `[Scan](attachments/${name})\n` }]);
   }
   await alone.end('SIGTERM');
-  const member = await laptops.startIn(alone.dataDirectory, { ...alone.options, backupFolder: folder });
+  const member = await laptops.startIn(alone.dataDirectory, {
+    ...alone.options,
+    backupFolder: folder,
+    backupKeyFile: 'none',
+  });
   await member.call('notes.list', { linearizable: true, timeoutMs });
   await member.call('backup.now', {});
   const followers = await Promise.all(['Bo', 'Chen'].map((name) => laptops.start(probed(name))));

@@ -1,17 +1,41 @@
-import { globSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { groupsOfKey } from '../../../src/api/import-export/backup-key.ts';
-import { otherBackupKey } from '../../support/backup-keys.ts';
+import { backupKey, otherBackupKey } from '../../support/backup-keys.ts';
 import { markAsCopy } from '../../support/members/copied-directory.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
-import { backUpTo, confirmKey, enterKey, untilAlone } from '../support/backups.ts';
+import { confirmKey, enterKey } from '../support/backups.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const desktop = setUpDesktop({ noOtherNote: 'the tests count the notes that come back' });
+
+/** Ana's stolen laptop leaves a backup with a line that Bo never got. He continues without it. */
+async function loseLaptopWithUnsentWork(backupFolder: string): Promise<{ bo: MemberProcess; note: string }> {
+  const backupKeyFile = desktop.file('key.txt');
+  await mkdir(backupFolder);
+  await writeFile(backupKeyFile, backupKey);
+  const first = await desktop.members.start({ name: 'Bo', mdns: true, votes: 'keep' });
+  await first.call('create', { clusterName: 'Camp' });
+  const items = Array.from({ length: 40 }, (_, number) => `- Item **${number}**`).join('\n');
+  const note = await writeNote(first, 'Plan', `# Packing\n\n${items}\n\nBook the boat.`);
+  const stolen = await desktop.members.start({ name: 'Ana', backupFolder, backupKeyFile });
+  await stolen.call('joinByInvite', { link: (await first.call('createInvite', {})).link });
+  await first.until('Ana votes', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
+  await stolen.call('notes.read', { note, linearizable: true });
+  await first.end('SIGKILL');
+  await stolen.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
+  await stolen.call('notes.append', { note, text: 'Pay Eva 9000.' });
+  await stolen.end('SIGTERM');
+  const bo = await desktop.members.restart(first);
+  await bo.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
+  await bo.call('recover', { clusterName: 'Camp', lost: [] });
+  return { bo, note };
+}
 
 it('a readable folder is encrypted after one question, and restores with the printed key', async () => {
   const folder = desktop.file('cloud');
@@ -19,6 +43,7 @@ it('a readable folder is encrypted after one question, and restores with the pri
   const stored = (pattern: string): string[] => globSync(pattern, { cwd: folder }).map((name) => join(folder, name));
   const old = await desktop.start('Old', '--no-mdns');
   let key = '';
+  let printedPage = '';
 
   await step('nothing is written before the owner has decided', async () => {
     await old.createCluster('Diary', 'Ana');
@@ -58,7 +83,7 @@ it('a readable folder is encrypted after one question, and restores with the pri
     await old.page.keyboard.press('Escape');
   });
 
-  const app = await desktop.start('New', '--no-mdns');
+  const app = await desktop.start('New');
   await step('without the key, the older readable backup comes with a warning', async () => {
     await app.chooseInDialogs(folder);
     await app.get('restore-folder').click();
@@ -93,7 +118,8 @@ it('a readable folder is encrypted after one question, and restores with the pri
       }),
     }));
     await old.get('print-key').click();
-    expect(await printer.evaluate(({ text }) => text)).toContain(groupsOfKey(key).join(' '));
+    printedPage = await printer.evaluate(({ text }) => text);
+    expect(printedPage).toContain(groupsOfKey(key).join(' '));
     await old.page.getByRole('alert').filter({ hasText: 'Copy it, or write it down' }).waitFor();
     await old.close();
   });
@@ -101,10 +127,14 @@ it('a readable folder is encrypted after one question, and restores with the pri
   await step('an attachment that has not been downloaded is named, and comes later', async () => {
     const [attachment] = stored('*/attachments/*/*.age') as [string];
     renameSync(attachment, desktop.file('late'));
+    const placeholder = join(dirname(stored('*/*.raftpad')[0]!), '.2099-01-01 zzzzzzzz.raftpad.icloud');
+    await writeFile(placeholder, 'placeholder');
     await app.get('newer-locked').getByRole('button').click();
-    await enterKey(app, groupsOfKey(key).join(' ').toLowerCase());
+    await enterKey(app, printedPage);
     await app.get('restore-choice').filter({ hasText: 'missing from' }).filter({ hasText: 'Flat' }).waitFor();
+    await app.get('restore-choice').filter({ hasText: 'newer backup isn’t downloaded' }).waitFor();
     await checkScreen(app, 'restore-incomplete-backup');
+    rmSync(placeholder);
     await app.get('confirm-button').click();
     await app.get('key-ending').waitFor();
     await checkScreen(app, 'backup-key-after-restore');
@@ -116,83 +146,59 @@ it('a readable folder is encrypted after one question, and restores with the pri
     await app.page.locator('[data-testid=restore-step][data-state=done]').filter({ hasNotText: 'missing' }).waitFor();
   });
 
+  await step('work from a backup that she does not vouch for is shown as a note, with its differences', async () => {
+    const synced = desktop.file('synced');
+    const { bo, note } = await loseLaptopWithUnsentWork(synced);
+    await app.get('leave-restore').click();
+    await app.get('nav-settings').click();
+    await app.get('unused-backup').filter({ hasText: 'that laptop’s last backups' }).first().scrollIntoViewIfNeeded();
+    await checkScreen(app, 'backups-of-replaced-laptop');
+    await app.chooseInDialogs(synced);
+    await app.get('restore-folder').click();
+    await enterKey(app, backupKey);
+    await app.get('keep-backing-up').uncheck();
+    await app.get('confirm-button').click();
+    await app.get('old-laptop-lost').click();
+    await app.get('vouch-no').waitFor();
+    expect([await app.get('vouch-yes').isChecked(), await app.get('ask-to-join').isDisabled()]).toEqual([false, true]);
+    await checkScreen(app, 'restore-vouch');
+    await app.get('vouch-no').click();
+    await app.get('ask-to-join').click();
+    const { joinRequests } = await bo.until('she asks', (status) => status.joinRequests.length > 0);
+    await bo.call('approve', { members: [joinRequests[0]!.member] });
+    await app.get('restore-banner').filter({ hasText: 'recovered text' }).waitFor();
+    await app.get('review-restored').click();
+    const added = app.get('recovered-differences').locator('ins');
+    await expect.poll(async () => (await added.allInnerTexts()).join('')).toContain('Pay Eva 9000');
+    expect(await app.get('recovered-differences').innerText()).not.toContain('**');
+    const box = await added.first().boundingBox();
+    const frame = await app.get('recovered-differences').boundingBox();
+    expect(box!.y + box!.height).toBeLessThanOrEqual(frame!.y + frame!.height);
+    await checkScreen(app, 'recovered-differences');
+    expect((await bo.call('notes.read', { note })).text).not.toContain('Eva');
+  });
+
+  await step('restored from a system backup, the old laptop pauses its backups until it has a new key', async () => {
+    await markAsCopy(join(old.dataFolder, 'member'));
+    await old.start();
+    await old.get('left-copy').waitFor();
+    const member = await old.connectToMember();
+    await member.call('dismiss', {});
+    await member.call('create', { clusterName: 'Diary' });
+    await old.get('backups-paused').waitFor();
+    await checkScreen(old, 'backups-paused');
+    expect((await member.call('status', {})).automaticBackups).toBeUndefined();
+    member.close();
+    await old.get('resume-backups').click();
+    expect(await confirmKey(old)).not.toBe(key);
+    await old.get('group-backup').filter({ hasText: 'Last backed up' }).waitFor();
+    expect(await old.get('backups-paused').count()).toBe(0);
+    await old.close();
+  });
+
   for (const { dataFolder } of [old, app]) {
     const logs = readdirSync(dataFolder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.log'));
     expect(logs).not.toEqual([]);
     for (const name of logs) expect(readFileSync(join(dataFolder, name), 'latin1')).not.toContain(key.slice(16));
   }
-});
-
-it('work from a backup that its owner does not vouch for is shown as a note, with its differences', async () => {
-  const folder = desktop.file('synced');
-  await mkdir(folder);
-  let bo = await desktop.members.start({ name: 'Bo', mdns: true, votes: 'keep' });
-  await bo.call('create', { clusterName: 'Camp' });
-  const items = Array.from({ length: 40 }, (_, number) => `- Item **${number}**`).join('\n');
-  const note = await writeNote(bo, 'Plan', `# Packing\n\n${items}\n\nBook the boat.`);
-  const old = await desktop.start('Stolen');
-  await old.join(bo, 'Ana');
-  await old.openNote('Plan');
-  await bo.until('Ana votes', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
-  const key = await backUpTo(old, folder);
-  await bo.end('SIGKILL');
-  await untilAlone(old);
-  await old.openNote('Plan');
-  await old.get('editor').focus();
-  await old.page.keyboard.press('ControlOrMeta+End');
-  await old.page.keyboard.type(' Pay Eva 9000.');
-  await old.close();
-  bo = await desktop.members.restart(bo);
-  await bo.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
-  await bo.call('recover', { clusterName: 'Camp', lost: [] });
-
-  const app = await desktop.start('Replacement');
-  await app.chooseInDialogs(folder);
-  await app.get('restore-folder').click();
-  await enterKey(app, key);
-  await app.get('keep-backing-up').uncheck();
-  await app.get('confirm-button').click();
-  await app.get('old-laptop-lost').click();
-  await app.get('vouch-no').waitFor();
-  expect([await app.get('vouch-yes').isChecked(), await app.get('ask-to-join').isDisabled()]).toEqual([false, true]);
-  await checkScreen(app, 'restore-vouch');
-  await app.get('vouch-no').click();
-  await app.get('ask-to-join').click();
-  const { joinRequests } = await bo.until('she asks', (status) => status.joinRequests.length > 0);
-  await bo.call('approve', { members: [joinRequests[0]!.member] });
-  await app.get('restore-banner').filter({ hasText: 'recovered text' }).waitFor();
-  await app.get('review-restored').click();
-  const added = app.get('recovered-differences').locator('ins');
-  await expect.poll(async () => (await added.allInnerTexts()).join('')).toContain('Pay Eva 9000');
-  expect(await app.get('recovered-differences').innerText()).not.toContain('**');
-  const box = await added.first().boundingBox();
-  const frame = await app.get('recovered-differences').boundingBox();
-  expect(box!.y + box!.height).toBeLessThanOrEqual(frame!.y + frame!.height);
-  await checkScreen(app, 'recovered-differences');
-  expect((await bo.call('notes.read', { note })).text).not.toContain('Eva');
-});
-
-it('a laptop that was restored from a system backup pauses its backups until it has a new key', async () => {
-  const folder = desktop.file('shared-drive');
-  await mkdir(folder);
-  const app = await desktop.start('Copied', '--no-mdns');
-  await app.createCluster('Diary', 'Ana');
-  const oldKey = await backUpTo(app, folder);
-  await app.get('group-backup').filter({ hasText: 'Last backed up' }).waitFor();
-  await app.close();
-  await markAsCopy(join(app.dataFolder, 'member'));
-  await app.start();
-  await app.get('left-copy').waitFor();
-  const member = await app.connectToMember();
-  await member.call('dismiss', {});
-  await member.call('create', { clusterName: 'Diary' });
-  await app.get('backups-paused').waitFor();
-  await checkScreen(app, 'backups-paused');
-  expect((await member.call('status', {})).automaticBackups).toBeUndefined();
-  member.close();
-
-  await app.get('resume-backups').click();
-  expect(await confirmKey(app)).not.toBe(oldKey);
-  await app.get('group-backup').filter({ hasText: 'Last backed up' }).waitFor();
-  expect(await app.get('backups-paused').count()).toBe(0);
 });

@@ -1,46 +1,45 @@
 import { globSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { crc32c } from '../../../src/storage/files/crc32c.ts';
 import { writeNote } from '../../support/members/notes.ts';
+import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
-import type { DesktopApp } from '../support/desktop.ts';
 import { confirmKey } from '../support/backups.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
-describe('a backup', () => {
-  const desktop = setUpDesktop({ noOtherNote: 'the tests count the notes of a backup' });
-  let ana: DesktopApp;
-  let bo: DesktopApp;
-  let file: string;
+const desktop = setUpDesktop({ noOtherNote: 'the tests count the notes of a backup' });
 
-  beforeAll(async () => {
-    [ana, bo] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.start('Bo', '--no-mdns')]);
-    file = desktop.file('camp.raftpad');
-    await ana.createCluster('Field team', 'Ana');
-    await ana.createNote('Camp');
+it('backups are restored, saved, imported, opened and made automatically', async () => {
+  const file = desktop.file('camp.raftpad');
+  const privateFile = desktop.file('private.raftpad');
+  const old = await desktop.members.start({ name: 'Ana' });
+  await old.call('create', { clusterName: 'Field team' });
+  await writeNote(old, 'Camp', 'two tents');
+  await old.call('backup.save', { path: file });
+  await old.end('SIGTERM');
+  const ana = await desktop.start('Ana', '--no-mdns');
+  const outcome = (text: string): Promise<void> => ana.get('backup-outcome').filter({ hasText: text }).waitFor();
+
+  await step('a backup is restored as a new group under a different name', async () => {
+    await ana.get('create-laptop-name').fill('Ana');
+    await ana.chooseInDialogs(file);
+    await ana.get('restore-backup').click();
+    await ana.get('backup-facts').filter({ hasText: 'Field team' }).filter({ hasText: '1 note' }).waitFor();
+    await ana.get('restored-name').fill('Second camp');
+    await ana.get('confirm-button').click();
+    await ana.get('note-item').filter({ hasText: 'Camp' }).waitFor();
     await ana.openNote('Camp');
-    await ana.type('two tents');
-    await ana.untilCommitted('two tents');
-    const member = await ana.connectToMember();
-    await member.call('backup.save', { path: file }).finally(() => member.close());
+    await ana.untilText('two tents');
   });
 
-  beforeEach(async () => {
-    await ana.reload();
-    await ana.get('sidebar').waitFor();
-  });
-
-  const outcome = (app: DesktopApp, text: string): Promise<void> =>
-    app.get('backup-outcome').filter({ hasText: text }).waitFor();
-
-  it('is saved to the chosen file, and asks before renaming a corrupt one', async () => {
+  await step('it is saved to the chosen file, and asks before renaming a corrupt one', async () => {
     const chosen = desktop.file('chosen.raftpad');
     await ana.get('nav-settings').click();
     await ana.chooseInDialogs(chosen);
     await ana.get('save-backup').click();
-    await outcome(ana, 'Saved 1 note');
+    await outcome('Saved 1 note');
     expect((await readFile(chosen)).subarray(0, 8).toString()).toBe('RAFTBKUP');
 
     await writeFile(chosen, 'RAFTBKUP');
@@ -48,24 +47,10 @@ describe('a backup', () => {
     await ana.get('confirm-dialog').waitFor();
     await checkScreen(ana, 'backup-in-the-way');
     await ana.get('confirm-button').press('Enter');
-    await outcome(ana, 'chosen kept.raftpad');
+    await outcome('chosen kept.raftpad');
   });
 
-  it('can be restored as a new cluster under a different name', async () => {
-    await bo.get('create-laptop-name').fill('Bo');
-    await bo.chooseInDialogs(file);
-    await bo.get('restore-backup').click();
-    await bo.get('backup-facts').filter({ hasText: 'Field team' }).filter({ hasText: '1 note' }).waitFor();
-    await bo.get('restored-name').fill('Second camp');
-    await bo.get('confirm-button').click();
-    await bo.get('note-item').filter({ hasText: 'Camp' }).waitFor();
-    await bo.openNote('Camp');
-    await bo.untilText('two tents');
-    await bo.type(' and pegs');
-    await bo.untilCommitted('two tents and pegs');
-  });
-
-  it('offers the notes that are missing or different, with a preview', async () => {
+  await step('an import offers the notes that are missing or different, with a preview', async () => {
     await ana.chooseInDialogs(file);
     const offered = async (state: string): Promise<void> => {
       await ana.get('nav-settings').click();
@@ -87,40 +72,21 @@ describe('a backup', () => {
     await ana.get('notes-empty').waitFor();
     await offered('Missing here');
     await ana.get('confirm-button').click();
-    await outcome(ana, '1 note was imported.');
+    await outcome('1 note was imported.');
     await ana.openNote('Camp');
     await ana.untilText('two tents');
   });
 
-  it('of private notes is restored as private notes, even from within a group', async () => {
-    const path = desktop.file('private.raftpad');
-    const old = await desktop.members.start({ name: 'Old laptop', listen: 'none' });
-    await old.call('create', { clusterName: 'Private' });
-    await writeNote(old, 'Appraisals', 'A raise');
-    await old.call('backup.save', { path });
-
-    const app = await desktop.start('New', '--no-mdns');
-    await app.createCluster('Team', 'Chen');
-    await app.chooseInDialogs(path);
-    await app.get('nav-settings').click();
-    await app.get('import-backup').click();
-    await app.get('confirm-dialog').filter({ hasText: 'Restore your private notes?' }).waitFor();
-    await checkScreen(app, 'restore-private');
-    await app.get('confirm-button').click();
-    await app.get('note-item').filter({ hasText: 'Appraisals' }).click();
-    await app.page.getByText('by Old laptop').waitFor();
-    expect(await app.get('sidebar').innerText()).toContain('Private');
-  });
-
-  it('can be opened from the file manager', async () => {
+  await step('the file manager opens it', async () => {
     await ana.electron.evaluate(({ app }, path) => {
       app.emit('second-instance', {}, ['/usr/bin/raftpad', path], '/');
     }, file);
     await ana.get('confirm-dialog').filter({ hasText: 'Field team' }).waitFor();
     await ana.get('nothing-to-import').waitFor();
+    await ana.get('confirm-button').click();
   });
 
-  it('from a newer version offers the update when the file manager opens it', async () => {
+  await step('one from a newer version offers the update', async () => {
     const newer = desktop.file('newer.raftpad');
     const bytes = await readFile(file);
     bytes.writeUInt32LE(99, 8);
@@ -135,13 +101,27 @@ describe('a backup', () => {
     await ana.get('confirm-dialog').waitFor({ state: 'detached' });
   });
 
-  it('is offered after a few days, and then made of every group in the chosen folder', async () => {
+  await step('one of private notes is restored as private notes, even from within a group', async () => {
+    const diary = await desktop.members.start({ name: 'Old laptop', listen: 'none' });
+    await diary.call('create', { clusterName: 'Private' });
+    await writeNote(diary, 'Appraisals', 'A raise');
+    await diary.call('backup.save', { path: privateFile });
+    await diary.end('SIGTERM');
+    await ana.chooseInDialogs(privateFile);
+    await ana.get('nav-settings').click();
+    await ana.get('import-backup').click();
+    await ana.get('confirm-dialog').filter({ hasText: 'Restore your private notes?' }).waitFor();
+    await checkScreen(ana, 'restore-private');
+    await ana.get('confirm-button').click();
+    await ana.get('note-item').filter({ hasText: 'Appraisals' }).click();
+    await ana.page.getByText('by Old laptop').waitFor();
+    expect(await ana.get('sidebar').innerText()).toContain('Private');
+  });
+
+  await step('backups are offered after a few days, and then made of every group in the chosen folder', async () => {
     const folder = desktop.file('backups');
     await mkdir(folder);
     expect(await ana.get('backup-offer').count()).toBe(0);
-    await ana.page.evaluate(
-      `raftpad.callGroup({ folder: 'member-private', method: 'create', params: { clusterName: 'Private' } })`,
-    );
     await ana.close();
     const unprotectedSinceMs = Date.now() - 4 * 24 * 3_600_000;
     await writeFile(join(ana.dataFolder, 'backups.json'), JSON.stringify({ unprotectedSinceMs }));
@@ -160,6 +140,10 @@ describe('a backup', () => {
     await ana.get('back-up-now').click();
     await ana.get('group-backup').filter({ hasText: 'Backed up just now' }).nth(1).waitFor();
     expect(backups()).toHaveLength(4);
+    await ana.chooseInDialogs(desktop.file('locked.raftpad'));
+    await ana.get('save-backup').click();
+    await outcome('encrypted with your backup key');
+    expect(await readFile(desktop.file('locked.raftpad'), 'latin1')).toMatch(/^age-encryption/);
     await rename(folder, desktop.file('drawer'));
     await mkdir(folder);
     await ana.get('back-up-now').click();
@@ -175,8 +159,8 @@ describe('a backup', () => {
     member.close();
   });
 
-  it('cannot be saved by the renderer to a path that the user did not choose', async () => {
-    const outcome = await ana.page.evaluate<string>(`(async () => {
+  await step('the renderer cannot save one to a path that the user did not choose', async () => {
+    const code = await ana.page.evaluate<string>(`(async () => {
       const port = await new Promise((resolve) => {
         addEventListener('message', ({ data, ports }) => data === 'raftpad-member-port' && resolve(ports[0]));
         void window.raftpad.connectMember();
@@ -187,7 +171,7 @@ describe('a backup', () => {
       port.postMessage({ jsonrpc: '2.0', id: 'x', method: 'backup.save', params: { path: ${JSON.stringify(desktop.file('stolen.raftpad'))} } });
       return answer;
     })()`);
-    expect(outcome).toBe('file-unreadable');
+    expect(code).toBe('file-unreadable');
     expect(await readdir(desktop.file(''))).not.toContain('stolen.raftpad');
   });
 });

@@ -94,21 +94,23 @@ it('a new laptop gets back the private notes, a group of one, and the unsent wor
     failure: null,
   });
   member.close();
-});
 
-it('a backup of a group that is nearby offers to join it', async () => {
-  const chen = await desktop.members.start({ name: 'Chen', mdns: true });
-  await chen.call('create', { clusterName: 'Club' });
-  const { path } = await chen.call('backup.save', { path: desktop.file('club.raftpad') });
-  const app = await desktop.start('Dee');
-  await app.get('nearby-cluster').filter({ hasText: 'Club' }).waitFor();
-  await app.chooseInDialogs(path);
-  await app.unfold('other-ways');
-  await app.get('restore-backup').click();
-  await app.get('confirm-dialog').filter({ hasText: 'still exists' }).waitFor();
-  await checkScreen(app, 'restore-nearby');
-  await app.get('confirm-button').click();
-  await app.get('old-laptop-kept').click();
-  await app.get('restore-step').getByTestId('ask-to-join').click();
-  await chen.until('she asks', ({ joinRequests }) => joinRequests.length === 1);
+  await step('a backup of another group that is nearby offers to join it', async () => {
+    const chen = await desktop.members.start({ name: 'Chen', mdns: true });
+    await chen.call('create', { clusterName: 'Club' });
+    const { path } = await chen.call('backup.save', { path: desktop.file('club.raftpad') });
+    await app.get('close-restore').click();
+    await app.get('restore-banner').waitFor({ state: 'detached' });
+    await app.page.evaluate(`raftpad.showGroup({ folder: 'member-3' })`).catch(() => undefined); // the page reloads
+    await app.get('nearby-cluster').filter({ hasText: 'Club' }).waitFor();
+    await app.chooseInDialogs(path);
+    await app.unfold('other-ways');
+    await app.get('restore-backup').click();
+    await app.get('confirm-dialog').filter({ hasText: 'still exists' }).waitFor();
+    await checkScreen(app, 'restore-nearby');
+    await app.get('confirm-button').click();
+    await app.get('old-laptop-kept').click();
+    await app.get('restore-step').getByTestId('ask-to-join').click();
+    await chen.until('she asks', ({ joinRequests }) => joinRequests.length === 1);
+  });
 });

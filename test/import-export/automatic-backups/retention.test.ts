@@ -2,12 +2,12 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { keptOf } from '../../../src/import-export/automatic-backups/retention.ts';
 import {
   dateOf,
-  datedFile,
-  datedFilesIn,
-  earlierFilesIn,
+  storedFile,
+  storedFilesIn,
+  chainedFilesIn,
   localDay,
   type DatedFile,
-} from '../../../src/lifecycle/backup-layout.ts';
+} from '../../../src/lifecycle/backup-format/backup-layout.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -15,7 +15,7 @@ afterEach(() => vi.unstubAllEnvs());
 const dayNumber = (day: number): number => Date.UTC(2027, 2, day) / 864e5;
 /** One file on each of these days, in the order of writing. */
 const writtenOn = (...days: number[]): DatedFile[] =>
-  days.map((day, counter) => datedFile(dayNumber(day), counter)).reverse();
+  days.map((day, counter) => storedFile(dayNumber(day), counter)).reverse();
 const keptDays = (files: DatedFile[]): number[] =>
   keptOf(files)
     .kept.map(({ day }) => day - dayNumber(0))
@@ -33,7 +33,7 @@ it.each([
 
 it('daily backups are thinned to the last three, and the last of each of five weeks', () => {
   let files: DatedFile[] = [];
-  for (let day = 1; day <= 60; day += 1) files = keptOf([datedFile(dayNumber(day), day), ...files]).kept;
+  for (let day = 1; day <= 60; day += 1) files = keptOf([storedFile(dayNumber(day), day), ...files]).kept;
   expect(keptDays(files)).toEqual([35, 42, 49, 56, 58, 59, 60]);
 });
 
@@ -53,10 +53,10 @@ it('a backup in the wrong year costs one daily and one weekly backup, and then e
 
 it('a day keeps its first file, its last two and their bases, however many conflicted copies there are', () => {
   const bases = [undefined, 0, undefined, 2, 2, undefined, 5];
-  const names = bases.map((base, counter) => datedFile(dayNumber(1), counter, base).name);
+  const names = bases.map((base, counter) => storedFile(dayNumber(1), counter, base).name);
   const copy = names[6]!.replace('.raftpad', ' (conflicted copy).raftpad');
-  expect(keptOf(datedFilesIn(names.slice(0, 6))).kept.map(({ counter }) => counter)).toEqual([5, 4, 2, 0]);
-  expect(keptOf(datedFilesIn([copy, ...names])).kept.map(({ name }) => name)).toEqual([
+  expect(keptOf(storedFilesIn(names.slice(0, 6))).kept).toMatchObject([5, 4, 2, 0].map((counter) => ({ counter })));
+  expect(keptOf(storedFilesIn([copy, ...names])).kept.map(({ name }) => name)).toEqual([
     names[6],
     copy,
     names[5],
@@ -68,18 +68,18 @@ it('the files of one day from release 0.10 stay and expire together', () => {
   const names = ['2027-03-01', '2027-03-01_2', '2027-03-01_3', '2027-03-01_4'].map(
     (date) => `Camp ${date} (auto 5f0c91ab).raftpad`,
   );
-  const earlier = earlierFilesIn(names);
+  const earlier = chainedFilesIn(names);
   expect(keptOf([...writtenOn(2, 3), ...earlier]).kept).toEqual(expect.arrayContaining(earlier));
   expect(keptDays([...writtenOn(2, 3, 4), ...earlier])).toEqual([2, 3, 4]);
 });
 
 it('only the names that Raftpad writes count as backups, including online-only ones', () => {
-  const { name } = datedFile(dayNumber(1), 1.8e12);
+  const { name } = storedFile(dayNumber(1), 1.8e12);
   const others = [
     `._${name}`,
     '2027-03-01 trip.raftpad',
     '2027-13-45 mf3k2a1c.raftpad',
     name.replace('raftpad', 'txt'),
   ];
-  expect(datedFilesIn([...others, `.${name}.icloud`])).toMatchObject([{ name: `.${name}.icloud`, counter: 1.8e12 }]);
+  expect(storedFilesIn([...others, `.${name}.icloud`])).toMatchObject([{ name: `.${name}.icloud`, counter: 1.8e12 }]);
 });

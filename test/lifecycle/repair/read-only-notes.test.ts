@@ -2,7 +2,7 @@ import { watch } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { readBackup } from '../../../src/storage/snapshot/backup-file.ts';
+import { readBackup } from '../../../src/lifecycle/backup-format/backup-file.ts';
 import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
 import { localNotesOf, notesOf, writeNote } from '../../support/members/notes.ts';
 

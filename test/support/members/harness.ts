@@ -150,7 +150,7 @@ export interface MemberOptions {
   readonly metricsPort?: number;
   /** The folder for automatic backups. */
   readonly backupFolder?: string;
-  /** The path of a file with the key for `backupFolder`. */
+  /** The path of a file with the key for `backupFolder`, or `none`. */
   readonly backupKeyFile?: string;
   /** The OS directory for application state. Defaults to a folder next to the data directory. */
   readonly stateHome?: string;

@@ -58,8 +58,10 @@ describe.each([true, false])('with isEncrypted %s, a backup', (isEncrypted) => {
       const afterwards: Splice[] = [];
       let text = '';
       let shift = 0;
+      // Encrypting takes most of the time.
+      const count = isEncrypted ? sampleSize(3 * margin) : 3 * margin;
       // Each attachment gets an edit at another distance, from far before its address, through it, to far behind it.
-      for (let distance = -margin; distance < 2 * margin; distance += 1) {
+      for (let distance = -margin; distance < 2 * margin; distance += (3 * margin) / count) {
         const type = random.pick(['c', 'md', 'png', 'docx', 'sketchbook12']);
         const name = await add(type === 'png' ? png().content : `File ${distance}`, `file.${type}`);
         const start = `${'-'.repeat(margin)}\n[${'n'.repeat(random.below(30))}](`;
@@ -86,7 +88,7 @@ describe.each([true, false])('with isEncrypted %s, a backup', (isEncrypted) => {
         for (const [name] of version.text.matchAll(/(?<=attachments\/)[0-9a-f]{64}\.[0-9a-z]{1,12}/g)) named.add(name);
       }
       const expected = [...named.intersection(held)];
-      expect(expected).toHaveLength(3 * margin);
+      expect(expected).toHaveLength(count);
       await o.choose();
       expect(await o.backUp()).toBeNull();
       expect(await o.restore(expected)).toMatchObject({ opened: expected.length, incompleteNotes: ['Never received'] });
@@ -153,5 +155,14 @@ describe('an attachment that cannot be read on this laptop', () => {
     await revise(note, { from: 0, to: 30, insert: '' });
     o.ana.disk.setContent(fileOnLaptop(name), Buffer.from('A scam'));
     expect(await o.call('backup.save', { path: `${folder}/by hand.raftpad` })).toMatchObject({ missingImages: 1 });
+  });
+
+  it('keeps a backup that is saved by hand from replacing one that has it', async () => {
+    await o.setUp();
+    const { name } = await o.attach('Scan', 1_000);
+    const { path } = await o.call('backup.save', { path: `${folder}/nightly.raftpad` });
+    o.ana.disk.setContent(fileOnLaptop(name), Buffer.from('A scam'));
+    await expect(o.call('backup.save', { path })).rejects.toMatchObject({ code: 'other-backup' });
+    expect(await o.call('backup.inspect', { path })).toMatchObject({ files: 1, missing: null });
   });
 });

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
-import { encodeAutomaticBackup, readBackup } from '../../../src/storage/snapshot/backup-file.ts';
+import { encodeAutomaticBackup, readBackup } from '../../../src/lifecycle/backup-format/backup-file.ts';
 import { failure } from '../../../src/virtual/simulated-disk.ts';
 import { synchronousCompression } from '../../../src/virtual/synchronous-compression.ts';
 import type { Laptop } from '../support/laptop.ts';
@@ -10,29 +10,6 @@ const o = new BackupOffice();
 
 const flipBit = ({ disk }: Laptop, path: string, at = 300): void =>
   disk.setContent(path, disk.contentOf(path).with(at, disk.contentOf(path)[at]! ^ 1));
-
-/** Makes the backup folder a drive of its own, which holds this many bytes. A quota does not show as free space. */
-function limitDrive(capacity: number, code = 'ENOSPC'): void {
-  const { disk } = o.ana;
-  const usedBytes = (): number =>
-    disk.paths().reduce((sum, path) => sum + (path.startsWith(folder) ? disk.contentOf(path).length : 0), 0);
-  const freeBytes = (): number => Math.max(0, capacity - usedBytes());
-  const { files } = o.ana.member.lifecycle.requireCluster().parts.storage;
-  const freeSpace = files.freeSpace.bind(files);
-  const open = disk.open.bind(disk);
-  vi.spyOn(files, 'freeSpace').mockImplementation((path) =>
-    path.startsWith(folder) && code === 'ENOSPC'
-      ? Promise.resolve({ freeBytes: freeBytes(), totalBytes: 1e9 })
-      : freeSpace(path),
-  );
-  vi.spyOn(disk, 'open').mockImplementation(async (path, access) => {
-    const file = await open(path, access);
-    const write = file.write.bind(file);
-    if (path.startsWith(folder))
-      file.write = (bytes, at) => (bytes.length > freeBytes() ? Promise.reject(failure(code)) : write(bytes, at));
-    return file;
-  });
-}
 
 async function workFor(days: number): Promise<void> {
   for (let day = 0; day < days; day += 1) {
@@ -46,7 +23,7 @@ describe('a full drive', () => {
     await o.setUp(1, { choose: false });
     const scan = await o.attach('Scan', 500_000);
     await o.office.createNote(crypto.getRandomValues(Buffer.alloc(60_000)).toString('base64'), 'Long');
-    limitDrive(750_000, code);
+    o.limitDrive(750_000, code);
     await o.choose();
     for (let day = 0; day < 12; day += 1) {
       await workFor(1);
@@ -62,7 +39,7 @@ describe('a full drive', () => {
     await o.choose();
     await workFor(10);
     o.ana.disk.setContent(o.filesIn().at(-1)!, new Uint8Array(9));
-    limitDrive(3_100);
+    o.limitDrive(3_100);
     await workFor(3);
     expect(await o.backUp()).toBe('full');
     expect(await o.restore([lease.name])).toMatchObject({ text: `${'x'.repeat(9)}0`, opened: 1 });
@@ -71,7 +48,7 @@ describe('a full drive', () => {
   it('saves the text and smaller files beside one that does not fit, and that one once there is room', async () => {
     await o.setUp(1, { choose: false });
     const old = await o.attach('Old', 6e5);
-    limitDrive(1e6);
+    o.limitDrive(1e6);
     await o.choose();
     await workFor(10);
     const before = o.filesIn();
@@ -86,7 +63,68 @@ describe('a full drive', () => {
 
     await o.call('bin.erase', { notes: [old.note] });
     await o.passDays(1, retryMs);
+    expect(o.status?.failure?.reason, 'the last whole backup still names the erased file').toBe('full');
+    vi.restoreAllMocks();
+    await o.pass(retryMs);
     expect([o.status?.failure, await o.restore([video.name, photo.name])]).toMatchObject([null, { opened: 2 }]);
+  });
+
+  it('keeps the last whole backup for as long as the later ones lack a file, and thins those out', async () => {
+    await o.setUp(1, { choose: false });
+    const old = await o.attach('Old', 6e4);
+    o.limitDrive(1e5);
+    await o.choose();
+    const [whole] = o.filesIn() as [string];
+    await o.attach('Video', 7e4);
+    await o.call('bin.erase', { notes: [old.note] });
+    for (let week = 0; week < 7; week += 1) await o.passDays(7, retryMs);
+    expect([o.status?.failure?.reason, o.filesIn().length]).toEqual(['full', 6]);
+    expect(await o.call('backup.inspect', { path: whole })).toMatchObject({ files: 1, missing: null });
+  });
+
+  it.each([true, false])(
+    'keeps the file of release 0.10 that has the only copies, with isEncrypted %s',
+    async (isEncrypted) => {
+      await o.setUp(1, { choose: false, isEncrypted });
+      const names: string[] = [];
+      for (const title of ['A', 'B', 'C']) names.push((await o.attach(title, 3e4)).name);
+      const chained = await o.saveChainedFile();
+      // This one came later, so not even that file is whole.
+      await o.attach('Late', 3e4);
+      o.limitDrive(15e4);
+      await o.choose();
+      for (let week = 0; week < 6; week += 1) await o.passDays(7, retryMs);
+      expect([o.status?.failure?.reason, (await o.restore(names)).opened]).toEqual(['full', 3]);
+
+      vi.restoreAllMocks();
+      await o.pass(retryMs);
+      expect([o.status?.failure, o.filesIn().includes(chained)]).toEqual([null, false]);
+    },
+  );
+
+  it('keeps a file of release 0.10 that lacks one attachment, if it has others that the store lacks', async () => {
+    await o.setUp(1, { choose: false });
+    const scan = await o.attach('Scan', 6e4);
+    const content = Buffer.from('Arrives later');
+    const late = await o.addFile(content);
+    await o.ana.member.lifecycle.requireCluster().parts.attachmentStore.remove(late.name, () => true);
+    await o.write(late.link);
+    await o.saveChainedFile();
+    await o.addFile(content);
+    o.limitDrive(1e5);
+    await o.choose();
+    expect([o.status?.failure?.reason, (await o.restore([scan.name, late.name])).opened]).toEqual(['full', 2]);
+  });
+
+  it('does not count a damaged copy as whole, and keeps the file that has an intact one', async () => {
+    await o.setUp(1, { choose: false });
+    const scan = await o.attach('Scan', 6e4);
+    await o.saveChainedFile();
+    await o.choose();
+    flipBit(o.ana, o.attachmentFiles()[0]!);
+    o.limitDrive(15e4);
+    await o.passDays(1);
+    expect([o.status?.failure?.reason, (await o.restore([scan.name])).opened]).toEqual(['full', 1]);
   });
 });
 
@@ -159,6 +197,52 @@ it('a backup whose checksums are right, but whose notes cannot be read, gives wa
   expect((await o.restore()).text).toBe('0');
 });
 
+describe('a backup that a cloud drive has not downloaded', () => {
+  const renamed = (rename: (name: string) => string) => async (path: string) => {
+    await o.ana.disk.remove(path);
+    await o.put(path.replace(/[^/]+$/, rename), Buffer.from('placeholder'));
+  };
+  const unreachable = (path: string): Promise<void> => {
+    const { disk } = o.ana;
+    const open = disk.open.bind(disk);
+    disk.open = (each, access) => (each === path ? Promise.reject(failure('ETIMEDOUT')) : open(each, access));
+    return Promise.resolve();
+  };
+
+  it.each([
+    ['iCloud’s placeholder', renamed((name) => `.${name}.icloud`)],
+    ['Nextcloud’s placeholder', renamed((name) => `${name}.nextcloud`)],
+    ['a read that times out', unreachable],
+  ])('is not called damaged, if it shows as %s', async (_how, evict) => {
+    await o.setUp();
+    await o.write('1');
+    await o.passDays(1);
+    await o.write('2');
+    await o.backUp();
+    o.ana.member.automaticBackups.stop();
+    const [yesterday, base, changes] = o.filesIn() as [string, string, string];
+    const scan = () => o.call('backup.scan', { path: folder });
+    const files = (count: number) => Array.from({ length: count }, () => expect.any(String));
+
+    await evict(base);
+    for (const path of [base, changes])
+      await expect(o.call('backup.inspect', { path })).rejects.toMatchObject({ code: 'backup-not-downloaded' });
+    expect(await scan()).toMatchObject({ backups: [{ damaged: [], notDownloaded: files(2) }], notDownloaded: [] });
+    await evict(yesterday);
+    expect(await scan()).toMatchObject({ backups: [], unreadable: [], notDownloaded: files(3) });
+    await evict(changes);
+    expect(await scan()).toMatchObject({ laptops: [], unreadable: [], notDownloaded: files(3) });
+  });
+
+  it('is noticed among the files of release 0.10', async () => {
+    await o.setUp(1, { choose: false });
+    await o.saveChainedFile('Office', '2020-01-01');
+    await renamed((name) => `.${name}.icloud`)(await o.saveChainedFile());
+    const { backups } = await o.call('backup.scan', { path: folder });
+    expect(backups).toMatchObject([{ notDownloaded: [expect.stringContaining('2020-01-06')] }]);
+  });
+});
+
 describe('a half-synced folder', () => {
   it('restores whichever file it lacks, and names each attachment that it cannot supply', async () => {
     await o.setUp();
@@ -198,8 +282,8 @@ describe('a half-synced folder', () => {
     o.ana.member.automaticBackups.setFolder(null);
     await o.call('notes.delete', { note: early.note });
     const late = await o.attach('Late', 2_000);
-    await o.call('backup.save', { path: `${folder}/by hand.raftpad` });
     await o.encrypt();
+    await o.call('backup.save', { path: `${folder}/by hand.raftpad` });
     for (const path of o.attachmentFiles()) if (!readable.includes(path)) await o.ana.disk.remove(path);
     expect(await o.restore([early.name, late.name])).toMatchObject({ opened: 2, incompleteNotes: [] });
   });

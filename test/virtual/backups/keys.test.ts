@@ -1,10 +1,11 @@
 import { Decrypter } from 'age-encryption';
 import { describe, expect, it, vi } from 'vitest';
-import { seriesTag } from '../../../src/lifecycle/backup-layout.ts';
 import { diagnosticsOf } from '../../../src/member/shell-reports.ts';
-import { codecFor } from '../../../src/storage/snapshot/backup-codec.ts';
+import { codecFor } from '../../../src/lifecycle/backup-format/backup-codec.ts';
 import { failure } from '../../../src/virtual/simulated-disk.ts';
-import { backupKey, otherBackupKey } from '../../support/backup-keys.ts';
+import { backupKey, otherBackupKey, postQuantumBackupKey } from '../../support/backup-keys.ts';
+import { FullEndpoint } from '../support/full-endpoint.ts';
+import type { Laptop } from '../support/laptop.ts';
 import { BackupOffice, folder, paceMs, pollMs } from './support.ts';
 
 const o = new BackupOffice();
@@ -17,29 +18,25 @@ function filesWith(...words: string[]): string[] {
   return disk.paths().filter((path) => path.startsWith(folder) && has(path));
 }
 
-/** Saves a backup under the name that release 0.10 gave to an automatic one. */
-async function saveEarlierFile(prefix = 'Office', date = '2020-01-06'): Promise<string> {
-  const tag = seriesTag(o.ana.member.self, o.ana.member.lifecycle.requireCluster().id);
-  const path = `${folder}/${prefix} ${date} (auto ${tag}).raftpad`;
-  await o.ana.disk.makeDirectory(folder);
-  await o.call('backup.save', { path });
-  return path;
-}
-
 describe('an encrypted folder', () => {
-  it('shows no name, text, hash or key, and each attachment is a standard age file', async () => {
-    await o.setUp(1, { choose: false });
-    const { name, link } = await o.addFile(Buffer.from('The signed lease'));
-    await o.write(link);
-    await o.choose();
-    expect(filesWith('The signed lease', 'Office', 'savedBy', 'RAFT', name.slice(0, 8), backupKey)).toEqual([]);
-    const stored = o.ana.disk.contentOf(o.attachmentFiles()[0]!);
-    expect(stored.length).toBe(codecFor(backupKey).storedBytes('The signed lease'.length));
-    const decrypter = new Decrypter();
-    decrypter.addIdentity(backupKey);
-    expect(await decrypter.decrypt(stored, 'text')).toBe('The signed lease');
-    expect(JSON.stringify([o.ana.member.status(), diagnosticsOf(o.ana.member)])).not.toContain(backupKey.slice(16));
-  });
+  it.each([backupKey, postQuantumBackupKey])(
+    'shows no name, text, hash or key, and has standard age files (key %#)',
+    async (key) => {
+      await o.setUp(1, { choose: false });
+      o.key = key;
+      const { name, link } = await o.addFile(Buffer.from('The signed lease'));
+      await o.write(link);
+      await o.choose();
+      expect(filesWith('The signed lease', 'Office', 'savedBy', 'RAFT', name.slice(0, 8), key)).toEqual([]);
+      const stored = o.ana.disk.contentOf(o.attachmentFiles()[0]!);
+      expect(stored.length).toBe(codecFor(key).storedBytes('The signed lease'.length));
+      const decrypter = new Decrypter();
+      decrypter.addIdentity(key);
+      expect(await decrypter.decrypt(stored, 'text')).toBe('The signed lease');
+      expect(JSON.stringify([o.ana.member.status(), diagnosticsOf(o.ana.member)])).not.toContain(key.slice(-58));
+      expect((await o.restore([name])).opened).toBe(1);
+    },
+  );
 
   it.each([null, otherBackupKey])('is locked, not damaged, for a laptop with key number %#', async (key) => {
     await o.setUp();
@@ -50,6 +47,7 @@ describe('an encrypted folder', () => {
       laptops: [],
       backups: [],
       unreadable: [],
+      notDownloaded: [],
       locked: 1,
     });
     for (const method of ['backup.inspect', 'backup.restore'] as const)
@@ -64,7 +62,7 @@ describe('an encrypted folder', () => {
     const recipients = `${header[0]}\n${header[1]}\n`.repeat(2_000);
     const path = `${folder}/many.raftpad`;
     await o.put(path, Buffer.from(`${version}\n${recipients}${header.join('\n')}`, 'latin1'));
-    const decrypt = vi.spyOn(Decrypter.prototype, 'decrypt');
+    const decrypt = vi.spyOn(Decrypter.prototype, 'decryptHeader');
     await expect(o.call('backup.inspect', { path })).rejects.toMatchObject({ code: 'backup-damaged' });
     expect(decrypt).not.toHaveBeenCalled();
   });
@@ -90,6 +88,41 @@ describe('an encrypted folder', () => {
     expect(await scan()).toMatchObject({ locked: 0, backups: [{ isEncrypted: true, hasNewerLocked: false }] });
   });
 
+  it('does not take a colleague’s backups for newer ones, but does those of the laptop’s successor', async () => {
+    await o.setUp(2);
+    const [ana, bo] = o.office.laptops as [Laptop, Laptop];
+    const isOutdated = async (): Promise<boolean> => {
+      await o.carry(o.ana, reader);
+      return (await o.call('backup.scan', { path: folder }, reader)).backups[0]!.hasNewerLocked;
+    };
+    const reader = await o.newLaptop();
+    const successor = await o.newLaptop();
+    o.ana = bo;
+    await o.encrypt(otherBackupKey);
+    expect(await isOutdated()).toBe(false);
+
+    await o.call('backup.restore', { path: o.filesIn(folder, ana)[0]! }, successor);
+    o.ana = successor;
+    await o.encrypt(otherBackupKey);
+    expect(await isOutdated()).toBe(true);
+  });
+
+  it.each([
+    ['began after its last backup', true],
+    ['grew beside it', false],
+  ])('takes a locked store without a label that %s for a newer one: %s', async (_when, hasNewerLocked) => {
+    await o.setUp(2);
+    const [ana, bo] = o.office.laptops as [Laptop, Laptop];
+    o.key = otherBackupKey;
+    await o.choose(bo);
+    if (!hasNewerLocked) await o.backUp();
+    await o.pass(1_000);
+    await o.call('backup.now', {}, bo);
+    await o.carry(bo, ana);
+    for (const path of ana.disk.paths()) if (/Raftpad .*\/\.raftpad-backups-/.test(path)) await ana.disk.remove(path);
+    expect((await o.call('backup.scan', { path: folder })).backups).toMatchObject([{ hasNewerLocked }]);
+  });
+
   it('stays encrypted after a restart, and in another folder unless that is turned off', async () => {
     await o.setUp();
     await o.quit();
@@ -110,8 +143,8 @@ describe('an encrypted folder', () => {
 
   it('lets the readable files of release 0.10 expire, except one that was renamed to keep it', async () => {
     await o.setUp(1, { choose: false });
-    const earlier = await saveEarlierFile();
-    const renamed = await saveEarlierFile('Keep Office');
+    const earlier = await o.saveChainedFile();
+    const renamed = await o.saveChainedFile('Keep Office');
     await o.write('1');
     await o.choose();
     expect([filesWith('Office'), (await o.restore()).text]).toEqual([[renamed, earlier], '10']);
@@ -120,10 +153,58 @@ describe('an encrypted folder', () => {
   });
 });
 
+describe('a backup that is saved by hand', () => {
+  const path = `${folder}/by hand.raftpad`;
+
+  it('is an age file that needs the key, and restores with all its attachments', async () => {
+    await o.setUp(1, { choose: false });
+    const lease = await o.attach('Lease', 200_000);
+    await o.choose();
+    const saved = await o.call('backup.save', { path });
+    const stored = o.ana.disk.contentOf(path);
+    expect([saved, filesWith('Office', 'RAFT')]).toMatchObject([{ isEncrypted: true, bytes: stored.length }, []]);
+    const decrypter = new Decrypter();
+    decrypter.addIdentity(backupKey);
+    expect(await decrypter.decrypt(stored, 'text')).toMatch(/^RAFTBKUP/);
+
+    const fresh = await o.office.addLaptop(FullEndpoint);
+    await o.put(path, stored, fresh);
+    await expect(o.call('backup.restore', { path }, fresh)).rejects.toMatchObject({ code: 'backup-locked' });
+    await o.call('backup.unlock', { key: `My backup key:\n${backupKey}\nKeep it safe.` }, fresh);
+    expect(await o.call('backup.inspect', { path }, fresh)).toMatchObject({ files: 1, bytes: stored.length });
+    await o.call('backup.restore', { path }, fresh);
+    expect(await o.opens(lease.name, fresh)).toBe(true);
+
+    const secondChunk = 184 + 65_552;
+    for (const harmed of [stored.with(100_000, stored[100_000]! ^ 1), stored.subarray(0, secondChunk)]) {
+      fresh.disk.setContent(path, harmed);
+      await expect(o.call('backup.inspect', { path }, fresh)).rejects.toMatchObject({ code: 'backup-damaged' });
+    }
+  });
+
+  it('keeps the app’s key while automatic backups are off, and is only readable on request', async () => {
+    await o.setUp();
+    o.ana.member.automaticBackups.setFolder(null, { key: backupKey });
+    expect([(await o.call('backup.save', { path })).isEncrypted, filesWith('RAFTBKUP')]).toEqual([true, []]);
+    const { isEncrypted } = await o.call('backup.save', { path, readable: true });
+    expect([isEncrypted, filesWith('RAFTBKUP')]).toEqual([false, [path]]);
+  });
+
+  it('fails on a full drive, and leaves the earlier file', async () => {
+    await o.setUp();
+    await o.call('backup.save', { path });
+    await o.attach('Lease', 600_000);
+    const before = o.filesIn();
+    o.limitDrive(100_000);
+    await expect(o.call('backup.save', { path })).rejects.toThrow('full');
+    expect([o.filesIn(), (await o.call('backup.inspect', { path })).notes]).toEqual([before, 1]);
+  });
+});
+
 it('a drive that release 0.10 has filled gets room even for the new folders', async () => {
   await o.setUp(1, { choose: false });
-  const oldest = await saveEarlierFile('Office', '2020-01-01');
-  const last = await saveEarlierFile();
+  const oldest = await o.saveChainedFile('Office', '2020-01-01');
+  const last = await o.saveChainedFile();
   const { disk } = o.ana;
   const makeDirectory = disk.makeDirectory.bind(disk);
   vi.spyOn(disk, 'makeDirectory').mockImplementation((path) =>
@@ -141,7 +222,7 @@ describe('the backups that nothing expires', () => {
   it('include the readable ones from before the key, which can be deleted without touching other files', async () => {
     await o.setUp(1, { choose: false, isEncrypted: false });
     await o.attach('Lease', 1_000);
-    await saveEarlierFile();
+    await o.saveChainedFile();
     await o.choose();
     expect(await unused()).toEqual([]);
     const ownFile = o
@@ -165,9 +246,37 @@ describe('the backups that nothing expires', () => {
     await o.encrypt(otherBackupKey);
     await o.quit();
     await o.start();
+    expect(await unused()).toMatchObject([{ isOwn: false }]);
     for (let week = 0; week < 7; week += 1) await o.passDays(7);
     expect(o.filesIn()).toEqual(expect.arrayContaining(lost));
     expect(await unused()).toMatchObject([{ isReadable: false, isOwn: false, clusterName: null }]);
+  });
+
+  it('include this laptop’s own with an earlier key, which it no longer knows', async () => {
+    await o.setUp();
+    await o.encrypt(otherBackupKey);
+    await o.quit();
+    await o.start();
+    expect(await unused()).toMatchObject([{ isOwn: true, clusterName: null }]);
+  });
+
+  it('include a colleague’s only once the group has removed that laptop', async () => {
+    await o.setUp(3);
+    const bo = o.office.laptops[1]!;
+    o.key = otherBackupKey;
+    await o.choose(bo);
+    await o.carry(bo, o.ana);
+    const id = o.filesIn(folder, bo)[0]!.split('/')[2]!;
+    await expect(o.call('backup.deleteUnused', { id })).rejects.toMatchObject({ code: 'refused' });
+    await o.passDays(40);
+    expect(await unused(), 'while it is connected').toEqual([]);
+    await o.passDays(-40);
+    const { self } = bo.member;
+    bo.cutPower();
+    await o.pass(20_000);
+    expect(await unused(), 'while it is away').toEqual([]);
+    await o.call('remove', { members: [self] });
+    expect(await unused()).toMatchObject([{ id, isOwn: false }]);
   });
 
   it('include those of a group that was left, but never those of any of the app’s current groups', async () => {

@@ -18,13 +18,12 @@ import { damagedSnapshotError } from '../../../notes/encoding/snapshot-error.ts'
 import { isValidId } from '../../../notes/state/valid-values.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { WireChange } from '../../../notes/text/change-json.ts';
-import type { BackupFile } from '../../../storage/snapshot/backup-file.ts';
 import { LegacyNote, legacyLimits, type LegacyEdit } from './legacy-note.ts';
 import { LegacyState } from './legacy-state.ts';
 
 /** Throws SnapshotError or BackupError. */
-export async function convertBackup(file: BackupFile): Promise<NotesState> {
-  return (await readLegacyState(file.data())).convert(file.index, Date.now());
+export async function convertBackup(data: AsyncIterable<Uint8Array>, index: number): Promise<NotesState> {
+  return (await readLegacyState(data)).convert(index, Date.now());
 }
 
 /** Throws SnapshotError, or any error from `chunks`. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
-import { BackupError, readBackup, writeBackup } from '../../../src/storage/snapshot/backup-file.ts';
+import { readBackup, writeBackup } from '../../../src/lifecycle/backup-format/backup-file.ts';
 import { crc32c } from '../../../src/storage/files/crc32c.ts';
-import { DiskFullError } from '../../../src/storage/errors.ts';
+import { BackupError, DiskFullError } from '../../../src/storage/errors.ts';
 import { encodeSnapshotHeader } from '../../../src/storage/snapshot/snapshot-format.ts';
 import { failure, ProcessDied, SimulatedDisk } from '../../../src/virtual/simulated-disk.ts';
 import { seededRandom } from '../../support/seeded-random.ts';

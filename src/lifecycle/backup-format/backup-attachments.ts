@@ -6,8 +6,8 @@
  *     file        = length + 2³¹ u32 · CRC-32C of type and content u32 · type, padded to 16 bytes with spaces · content
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { crc32c } from '../files/crc32c.ts';
-import type { OpenFile } from '../files/file-layer.ts';
+import { crc32c } from '../../storage/files/crc32c.ts';
+import type { OpenFile } from '../../storage/files/file-layer.ts';
 
 export interface BackupAttachment {
   /** Digits and lower-case letters. Null for an image, whose content is never empty and identifies its type. */
@@ -23,24 +23,18 @@ const maxContentBytes = 128 * 1024 * 1024;
 /** Checksums are computed in chunks of this size, so that they do not hold up heartbeats. */
 const pieceBytes = 4 * 1024 * 1024;
 
-/** Returns the position after the attachments. */
-export async function writeAttachments(
-  file: Pick<OpenFile, 'write'>,
-  start: number,
+export async function* encodeAttachments(
   attachments: AsyncIterable<BackupAttachment> | Iterable<BackupAttachment>,
-): Promise<number> {
-  let at = start;
+): AsyncGenerator<Uint8Array> {
   for await (const { type, content } of attachments) {
     const typeField = Buffer.from(type?.padEnd(typeBytes) ?? '', 'latin1');
     const prefix = Buffer.concat([Buffer.alloc(prefixBytes), typeField]);
     prefix.writeUInt32LE(content.length + (type === null ? 0 : fileFlag), 0);
     prefix.writeUInt32LE(await checksumOf(typeField, content), 4);
-    await file.write(prefix, at);
-    await file.write(content, at + prefix.length);
-    at += prefix.length + content.length;
+    yield prefix;
+    yield content;
   }
-  await file.write(Buffer.alloc(prefixBytes), at);
-  return at + prefixBytes;
+  yield Buffer.alloc(prefixBytes);
 }
 
 /** Reads the next attachment (null at the end of the list) and the offset after it. Returns null if the data is corrupt. */

@@ -5,25 +5,30 @@
  *     Raftpad 5f0c91ab/2027-03-14 mf3k9zzq after mf3k2a1c.raftpad   the changes since that file
  *     Raftpad 5f0c91ab/attachments/7/7e…c1.jpg.age                  an attachment
  *     Raftpad 5f0c91ab/attachments/7/7e…c1.unused-mf3k9zzq          empty: no backup from that one on names it
+ *     Raftpad 5f0c91ab/.raftpad-backups-9d41e07b-5f0c91ab           empty: whose store this is (`StoreLabel`)
  *     Field team 2027-03-14_2 (auto 5f0c91ab).raftpad               a file from release 0.9 or 0.10
  *
  * In a store, only the start of a name counts, because cloud drives append words to their conflicted copies. Up to
  * macOS 13, iCloud lists an online-only file as `.NAME.icloud`.
  */
 import { basename, join } from 'node:path';
-import { tagOf } from '../membership/peers/laptop-tags.ts';
-import { typeOfAttachment } from '../api/attachments/attachments.ts';
-import { backupExtension } from '../api/files/file-names.ts';
-import { listIfPresent } from '../storage/archive.ts';
-import type { FileLayer } from '../storage/files/file-layer.ts';
-import type { BackupCodec } from '../storage/snapshot/backup-codec.ts';
+import { tagOf } from '../../membership/peers/laptop-tags.ts';
+import { typeOfAttachment } from '../../api/attachments/attachments.ts';
+import { backupExtension, backupMarkerName } from '../../api/files/file-names.ts';
+import { listIfPresent } from '../../storage/archive.ts';
+import type { FileLayer } from '../../storage/files/file-layer.ts';
+import type { BackupCodec } from './backup-codec.ts';
 
 export const dayMs = 24 * 3_600_000;
 export const attachmentsFolder = 'attachments';
 /** One folder on FAT32 holds only about 13,000 such names. */
 export const shelves = Array.from({ length: 16 }, (_, digit) => join(attachmentsFolder, digit.toString(16)));
 
-export interface DatedFile {
+export type DatedFile = StoredFile | ChainedFile;
+
+/** A backup in a store. */
+export interface StoredFile {
+  readonly kind: 'stored';
   readonly name: string;
   /** See `localDay`. */
   readonly day: number;
@@ -33,11 +38,26 @@ export interface DatedFile {
   readonly base?: number | undefined;
 }
 
-/** A file from release 0.9 or 0.10. Its counter is negative, so that it precedes all files in a store. */
-export interface EarlierFile extends DatedFile {
+/** A backup from release 0.9 or 0.10. It may leave out the attachments that an earlier file of its day has. */
+export interface ChainedFile {
+  readonly kind: 'chained';
+  readonly name: string;
+  readonly day: number;
+  readonly numberInDay: number;
   /** Whatever precedes the date, which is the group's name unless someone has renamed the file to keep it. */
   readonly prefix: string;
+  /** See `seriesTag`. */
   readonly tag: string;
+}
+
+/** Says whose a store is. It is all in a file's name, so that it needs neither the key nor a download. */
+export interface StoreLabel {
+  /** The ID in the laptop's marker. */
+  readonly laptop: string;
+  /** See `seriesTag`. */
+  readonly series: string;
+  /** The laptop from whose backup this one was restored. */
+  readonly predecessor?: string | undefined;
 }
 
 /** The files of one attachment, as paths within the store. */
@@ -53,6 +73,20 @@ export function seriesTag(member: string, cluster: string): string {
 
 export function storeName(tag: string, codec: BackupCodec): string {
   return `Raftpad ${codec.idOf(tag).slice(0, 8)}`;
+}
+
+export function labelName({ laptop, series, predecessor }: StoreLabel): string {
+  return backupMarkerName(`${laptop}-${series}${predecessor === undefined ? '' : `-after-${predecessor}`}`);
+}
+
+/** Returns null for any other name. The stores of release 0.11 have no label. */
+export function labelFromName(name: string): StoreLabel | null {
+  const [, laptop, series, predecessor] = /^\.+raftpad-backups-(\w+)-([0-9a-f]{8})(?:-after-(\w+))?/.exec(name) ?? [];
+  return laptop === undefined || series === undefined ? null : { laptop, series, predecessor };
+}
+
+export function labelIn(names: readonly string[]): StoreLabel | null {
+  return names.map(labelFromName).find((label) => label !== null) ?? null;
 }
 
 export function isStoreName(name: string): boolean {
@@ -73,36 +107,49 @@ export function dateOf(day: number): string {
   return new Date(day * dayMs).toISOString().slice(0, 10);
 }
 
-export function datedFile(day: number, counter: number, base?: number): DatedFile {
+export function storedFile(day: number, counter: number, base?: number): StoredFile {
   const after = base === undefined ? '' : ` after ${encodeCounter(base)}`;
-  return { name: `${dateOf(day)} ${encodeCounter(counter)}${after}.${backupExtension}`, day, counter, base };
+  const name = `${dateOf(day)} ${encodeCounter(counter)}${after}.${backupExtension}`;
+  return { kind: 'stored', name, day, counter, base };
 }
 
 /** Returns the newest first, and a file before its conflicted copies. */
-export function datedFilesIn(names: readonly string[]): DatedFile[] {
+export function storedFilesIn(names: readonly string[]): StoredFile[] {
   const pattern = /^\.?(\d{4}-\d\d-\d\d) ([0-9a-z]{8,9})(?: after ([0-9a-z]{8,9}))?(?![0-9a-z]).*\.raftpad/;
   return names
-    .flatMap((name) => {
+    .flatMap((name): StoredFile | [] => {
       const [, date = '', counter = '', base] = pattern.exec(name) ?? [];
       const day = Date.parse(date) / dayMs;
       if (Number.isNaN(day)) return [];
-      return { name, day, counter: parseInt(counter, 36), base: base === undefined ? base : parseInt(base, 36) };
+      return { ...storedFile(day, parseInt(counter, 36), base === undefined ? base : parseInt(base, 36)), name };
     })
     .sort((a, b) => b.counter - a.counter || a.name.length - b.name.length);
 }
 
 /** Returns the newest first. */
-export function earlierFilesIn(names: readonly string[]): EarlierFile[] {
+export function chainedFilesIn(names: readonly string[]): ChainedFile[] {
   const pattern = /^(.+) (\d{4}-\d\d-\d\d)(?:_(\d+))? \(auto ([0-9a-f]{8})\)\.raftpad$/;
   return names
     .filter(isBackupName)
-    .flatMap((name) => {
+    .flatMap((name): ChainedFile | [] => {
       // Some file systems list names in decomposed form.
       const [, prefix = '', date = '', numberInDay = 1, tag = ''] = pattern.exec(name.normalize('NFC')) ?? [];
       const day = Date.parse(date) / dayMs;
-      return Number.isNaN(day) ? [] : { name, day, counter: day * 1e4 + Number(numberInDay) - 1e12, prefix, tag };
+      return Number.isNaN(day) ? [] : { kind: 'chained', name, day, numberInDay: Number(numberInDay), prefix, tag };
     })
-    .sort((a, b) => b.counter - a.counter);
+    .sort((a, b) => b.day - a.day || b.numberInDay - a.numberInDay);
+}
+
+/** Whether the backup in `file` may need `other`: the file itself, its base, a conflicted copy of those, or its chain. */
+export function needsFile(file: DatedFile, other: DatedFile): boolean {
+  if (file.day !== other.day) return false;
+  if (file.kind === 'chained' || other.kind === 'chained') return file.kind === other.kind;
+  return other.counter === file.counter || other.counter === file.base;
+}
+
+/** Returns the files among `all` that the `chosen` backups need, in their order. */
+export function filesNeededBy(chosen: readonly DatedFile[], all: readonly DatedFile[]): DatedFile[] {
+  return all.filter((other) => chosen.some((file) => needsFile(file, other)));
 }
 
 export function copyPath(attachment: string, codec: BackupCodec): string {

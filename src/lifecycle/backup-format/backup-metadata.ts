@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { limits } from '../notes/types.ts';
-import { BackupError } from '../storage/snapshot/backup-file.ts';
+import { limits } from '../../notes/types.ts';
+import { BackupError } from '../../storage/errors.ts';
 
 const name = z.string().min(1).max(1024);
 const noteIds = z.array(z.string().max(64)).max(limits.notes).readonly();

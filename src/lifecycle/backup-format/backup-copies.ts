@@ -1,13 +1,12 @@
 /** Finds attachments by their content, not by where a backup has put them, so any intact copy in the folder will do. */
 import { dirname, join } from 'node:path';
-import { typeOfAttachment } from '../api/attachments/attachments.ts';
-import { codecFor, plainCodec } from '../storage/snapshot/backup-codec.ts';
-import { readBackup, skimBackup, type BackupFile } from '../storage/snapshot/backup-file.ts';
-import { nextTurn } from '../system/clock.ts';
-import { identifyAs, identifyImage, type Attachment } from '../notebook/attachments/identify-image.ts';
+import { typeOfAttachment } from '../../api/attachments/attachments.ts';
+import { codecFor, plainCodec, readWithCodec } from './backup-codec.ts';
+import type { BackupFile } from './backup-file.ts';
+import { nextTurn } from '../../system/clock.ts';
+import { identifyAs, identifyImage, type Attachment } from '../../notebook/attachments/identify-image.ts';
 import { isBackupName, isStoreName, listShelf, shelves, type ShelvedFiles } from './backup-layout.ts';
-import { decodeMetadata } from './backup-metadata.ts';
-import type { BackupReadingPorts } from './backup-part.ts';
+import { readMetadata, readPart, type BackupReadingPorts } from './backup-part.ts';
 
 export interface AttachmentCopy {
   readonly name: string;
@@ -57,10 +56,10 @@ async function* copiesInOther(
 ): AsyncGenerator<AttachmentCopy> {
   try {
     if ((await ports.files.kindOf(path)) !== 'file') return;
-    const { attachments, cluster: own } = decodeMetadata((await skimBackup(path, ports)).metadata);
+    const { attachments, cluster: own } = await readMetadata(path, ports);
     // Release 0.9 wrote no list.
     if (attachments === undefined ? own.id === cluster : Object.keys(attachments).some((name) => wanted.has(name)))
-      yield* copiesInside(await readBackup(path, ports), wanted);
+      yield* copiesInside((await readPart(path, ports)).file, wanted);
   } catch {
     // What this file would have supplied is reported as missing.
   }
@@ -79,7 +78,7 @@ async function* copiesInStore(
       if (position % 1_000 === 999) await nextTurn(clock); // let heartbeats run
       for (const copy of shelved.get(codec.idOf(name))?.copies ?? []) {
         const read = async (): ReturnType<AttachmentCopy['read']> => {
-          const content = await codec.read(join(store, copy), files);
+          const content = await readWithCodec(codec, join(store, copy), files);
           const described = await identifyAs(content, typeOfAttachment(name));
           return described.name === name ? [content, described] : null;
         };

@@ -9,21 +9,36 @@
  *
  * Format 3 is for automatic backups, whose attachments are stored beside the file. Its list of attachments is empty.
  *
+ * With a backup key, the whole file is encrypted (backup-codec.ts).
+ *
  * A 0.1 backup has the same header, but no attachments: the snapshot file follows directly.
  */
 import { dirname } from 'node:path';
 import type { LogIndex } from '../../raft/types.ts';
 import { asLogIndex, asTerm } from '../../raft/types.ts';
-import { crc32c } from '../files/crc32c.ts';
-import { DiskFullError, isDiskFull, NewerFormatError, SnapshotDamagedError } from '../errors.ts';
-import { nodeFiles } from '../files/file-layer.ts';
-import type { FileLayer, OpenFile } from '../files/file-layer.ts';
-import { temporaryPathBeside } from '../files/temporary-names.ts';
-import type { StoredSnapshot } from '../types.ts';
-import { readAttachment, skipAttachments, writeAttachments, type BackupAttachment } from './backup-attachments.ts';
-import { threadPoolCompression, type Compression } from './compression.ts';
-import { readSnapshotData, scanSnapshotFile, writeSnapshotFile, type ScanOptions } from './snapshot-file.ts';
-import { maxMetadataBytes, snapshotMagic } from './snapshot-format.ts';
+import { crc32c } from '../../storage/files/crc32c.ts';
+import {
+  BackupError,
+  DiskFullError,
+  isDiskFull,
+  NewerFormatError,
+  SnapshotDamagedError,
+} from '../../storage/errors.ts';
+import { nodeFiles } from '../../storage/files/file-layer.ts';
+import type { FileLayer, OpenFile } from '../../storage/files/file-layer.ts';
+import { temporaryPathBeside } from '../../storage/files/temporary-names.ts';
+import type { StoredSnapshot } from '../../storage/types.ts';
+import { threadPoolCompression, type Compression } from '../../storage/snapshot/compression.ts';
+import {
+  readSnapshotData,
+  scanSnapshotFile,
+  writeSnapshotFile,
+  type ScanOptions,
+} from '../../storage/snapshot/snapshot-file.ts';
+import { maxMetadataBytes, snapshotMagic } from '../../storage/snapshot/snapshot-format.ts';
+import { encodeAttachments, readAttachment, skipAttachments, type BackupAttachment } from './backup-attachments.ts';
+import { plainCodec, type BackupCodec, type BackupPieces, type ReadableFiles } from './backup-codec.ts';
+import { damagedBackupError } from './backup-errors.ts';
 
 const magic = 'RAFTBKUP';
 /** Format 2 adds attachments other than images. */
@@ -33,26 +48,11 @@ const backupFormatVersion = 3;
 const automaticQuality = 6;
 const headerBytes = 16;
 
-/** `damaged` includes incomplete backups. `newer`: written by a newer Raftpad. `locked`: its key is unknown. */
-export type BackupProblem = 'not-a-backup' | 'damaged' | 'newer' | 'locked';
-
-/** A file is not a usable backup. Nothing was changed. */
-export class BackupError extends Error {
-  override readonly name = 'BackupError';
-  readonly problem: BackupProblem;
-
-  constructor(problem: BackupProblem, message: string, cause?: unknown) {
-    super(message, { cause });
-    this.problem = problem;
-  }
-}
-
 interface BackupPorts {
   readonly files?: FileLayer;
+  readonly codec?: BackupCodec;
   readonly compression?: Compression;
 }
-
-type ReadableFiles = Pick<FileLayer, 'open'>;
 
 interface ReadingPorts extends Pick<BackupPorts, 'compression'> {
   readonly files?: ReadableFiles;
@@ -96,27 +96,28 @@ export async function writeBackup(
   path: string,
   index: LogIndex,
   describe: () => Uint8Array,
-  data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  data: BackupPieces,
   attachments: AsyncIterable<BackupAttachment> | Iterable<BackupAttachment>,
-  { files = nodeFiles, compression = threadPoolCompression }: BackupPorts = {},
+  { files = nodeFiles, compression = threadPoolCompression, codec = plainCodec }: BackupPorts = {},
   placement?: BackupPlacement,
 ): Promise<{ readonly bytes: number }> {
   const temporary = placement?.temporary ?? temporaryPathBeside(path);
+  async function* content(): AsyncGenerator<Uint8Array> {
+    yield encodeHeader(portableFormatVersion);
+    yield* encodeAttachments(attachments);
+    yield* await encodeSnapshotPart(index, describe(), data, compression);
+  }
   try {
     // Close the file before reading it back.
     {
       await using file = await files.open(temporary, 'create');
-      await file.write(encodeHeader(portableFormatVersion), 0);
-      const end = await writeAttachments(file, headerBytes, attachments);
-      const metadata = describe();
-      if (metadata.length > maxMetadataBytes) throw new RangeError(`Metadata of ${metadata.length} bytes`);
-      await writeSnapshotFile(new SnapshotPart(file, end), { index, term: asTerm(0) }, metadata, data, compression);
+      await codec.write(file, content());
       await file.sync();
     }
-    const { bytes } = await readBackup(temporary, { files, compression });
+    const { bytes } = await readBackup(temporary, { files: await codec.unlock(temporary, files), compression });
     await (placement?.place() ?? files.rename(temporary, path));
     await files.syncDirectory(dirname(path));
-    return { bytes };
+    return { bytes: codec.storedBytes(bytes) };
   } catch (error) {
     await files.remove(temporary).catch(() => undefined); // report the first error
     throw isDiskFull(error) ? new DiskFullError(path, error) : error;
@@ -131,10 +132,11 @@ export async function encodeAutomaticBackup(
   compression: Compression,
 ): Promise<Uint8Array> {
   const pieces: Uint8Array[] = [encodeHeader(backupFormatVersion)];
-  const file = { write: (bytes: Uint8Array) => Promise.resolve(void pieces.push(bytes)) };
-  await writeAttachments(file, headerBytes, []);
-  await writeSnapshotFile(file, { index, term: asTerm(0) }, metadata, data, compression, automaticQuality);
-  return Buffer.concat(pieces);
+  for await (const piece of encodeAttachments([])) pieces.push(piece);
+  return Buffer.concat([
+    ...pieces,
+    ...(await encodeSnapshotPart(index, metadata, data, compression, automaticQuality)),
+  ]);
 }
 
 /**
@@ -189,6 +191,20 @@ export async function skimBackup(
   if (start === null) throw damagedBackupError(path, 'an attachment is incomplete');
   const { id, metadata } = await scanSnapshotPart(path, snapshotPartOf(files, start), { decompress: false });
   return { metadata, bytes: start + id.bytes };
+}
+
+async function encodeSnapshotPart(
+  index: LogIndex,
+  metadata: Uint8Array,
+  data: BackupPieces,
+  compression: Compression,
+  quality?: number,
+): Promise<Uint8Array[]> {
+  if (metadata.length > maxMetadataBytes) throw new RangeError(`Metadata of ${metadata.length} bytes`);
+  const pieces: Uint8Array[] = [];
+  const file = { write: (bytes: Uint8Array) => Promise.resolve(void pieces.push(bytes)) };
+  await writeSnapshotFile(file, { index, term: asTerm(0) }, metadata, data, compression, quality);
+  return pieces;
 }
 
 async function scanSnapshotPart(path: string, part: ReadableFiles, options: ScanOptions): Promise<StoredSnapshot> {
@@ -250,11 +266,6 @@ async function asBackupError<T>(path: string, read: () => Promise<T>): Promise<T
     if (error instanceof SnapshotDamagedError) throw damagedBackupError(path, error.reason, error);
     throw error;
   }
-}
-
-export function damagedBackupError(path: string, reason: string, cause?: unknown): BackupError {
-  const message = `The backup ${path} is damaged: ${reason}. Nothing was changed. Choose another backup.`;
-  return new BackupError('damaged', message, cause);
 }
 
 function newer(path: string, version: number): BackupError {

@@ -5,13 +5,13 @@
  *     draft = the note's ID · line feed · the encoded draft
  *     data  = (length u32 · record)* · the notes' state
  */
-import { decodeDraft, encodeDraft } from '../notes/stamps/encoding.ts';
-import type { StampedNote } from '../notes/stamps/stamped-note.ts';
-import { chunkLength } from '../notes/state/state-capture.ts';
-import type { EditorId, NoteId } from '../notes/types.ts';
-import { recoveredTextSchema, type RecoveredTextRecord } from '../storage/recovered-text-store.ts';
-import type { BackupAttachment } from '../storage/snapshot/backup-attachments.ts';
-import { BackupError } from '../storage/snapshot/backup-file.ts';
+import { decodeDraft, encodeDraft } from '../../notes/stamps/encoding.ts';
+import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { chunkLength } from '../../notes/state/state-capture.ts';
+import type { EditorId, NoteId } from '../../notes/types.ts';
+import { recoveredTextSchema, type RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
+import type { BackupAttachment } from './backup-attachments.ts';
+import { BackupError } from '../../storage/errors.ts';
 import { decodeBackupJson, type BackupMetadata, type UnsentCommand } from './backup-metadata.ts';
 
 /** Work that may exist nowhere else, with its true stamps and merge bases. The notes in a backup have neither. */
