@@ -3,6 +3,7 @@ import type { SyntaxNode } from '@lezer/common';
 import type { TextRange } from '../notes/text/text-range.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
 import type { ParsedNote } from './parsed-note.ts';
+import { VisibleText } from './visible-text.ts';
 
 /**
  * Caps the total length of link targets, because thousands of short links can each repeat the long URL of one
@@ -31,6 +32,11 @@ export function usedDefinitionsOf(note: ParsedNote): Set<number> {
     },
   });
   return used;
+}
+
+/** Returns the text of an image or a link without its remarks, for places that take no markup. */
+export function labelWithoutRemarks(node: SyntaxNode, note: ParsedNote): string {
+  return new VisibleText(note, node, ['Comment']).text;
 }
 
 /** Reads a `FencedCode` or a `CodeBlock`. `label` is the info string after the opening fence. */

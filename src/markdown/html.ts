@@ -6,6 +6,7 @@ import { calloutToneOf, showsCalloutType } from './callouts.ts';
 import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
 import {
   codeOf,
+  labelWithoutRemarks,
   directedTextOf,
   isGeneratedId,
   maxTotalUrlLength,
@@ -26,7 +27,7 @@ import {
 } from './node-kinds.ts';
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote } from './parsed-note.ts';
-import { diagramSourceOf } from './diagrams.ts';
+import { diagramSourceOf, withoutDiagramRemarks } from './diagrams.ts';
 import { keepSpaces, showsIndentation, startOfIndentation } from './kept-spaces.ts';
 import { linkAnchorsOf, type LinkAnchor } from './places.ts';
 import { VisibleText } from './visible-text.ts';
@@ -354,9 +355,10 @@ class HtmlWriter {
   #code(node: SyntaxNode): string {
     const { label, code } = codeOf(node, this.#note, (range) => this.#clipped(range));
     const head = label === '' ? '' : `<small>${escapeHtml(label)}\n</small>`;
-    const html = `<pre>${head}<code>${escapeHtml(code)}</code></pre>\n`;
+    const block = (text: string): string => `<pre>${head}<code>${escapeHtml(text)}</code></pre>\n`;
     const diagram = diagramSourceOf(node, this.#note);
-    return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
+    if (diagram === null) return block(code);
+    return this.#target.diagram?.(diagram, block(withoutDiagramRemarks(code))) ?? block(code);
   }
 
   /** `<details>` isn't allowed inside `<p>`, so the paragraph is closed before each part and reopened after it. */
@@ -386,7 +388,7 @@ class HtmlWriter {
     const { address } = destination;
     const title = attribute('title', destination.title);
     if (isOneOf(node.name, imageNodes) && this.#target.showsImage(address)) {
-      const description = escapeHtml(this.#shown.textOf(node));
+      const description = escapeHtml(labelWithoutRemarks(node, this.#note));
       const width = attribute('width', String(this.#note.widthOf(node) ?? ''));
       const image = `<img${attribute('src', address)} alt="${description}"${width}${title}>`;
       if (isFileName(description)) return `${image}<span class="caption"></span>`;

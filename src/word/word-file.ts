@@ -8,7 +8,7 @@
  */
 import { Document, Footer, Packer, PageNumber, Paragraph, TextRun, type ParagraphChild } from 'docx';
 import { directionOf } from '../markdown/direction.ts';
-import { ParsedNote } from '../markdown/parsed-note.ts';
+import { parseForDocument } from '../markdown/for-others.ts';
 import { fingerprintProperties } from './fingerprints.ts';
 import type { WordFile, WordLossKind, WordNote, WordSource } from './types.ts';
 import { DocumentAnnotations } from './writer/annotations.ts';
@@ -25,7 +25,7 @@ import { colours, pageOf, styleIds, styles } from './writer/styles.ts';
 
 /** Each note begins on a new page. Several notes get a list of their titles first. Throws TooLargeForWordError. */
 export async function buildWordFile(source: WordSource): Promise<WordFile> {
-  const notes = source.notes.map((note) => ({ ...note, parsed: ParsedNote.of(note.text) }));
+  const notes = source.notes.map((note) => ({ ...note, parsed: parseForDocument(note.text, source.hasComments) }));
   const losses = new LossTally();
   const links = new DocumentLinks(notes, source.links);
   const annotations = new DocumentAnnotations();

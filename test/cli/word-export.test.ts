@@ -53,6 +53,21 @@ describe('raftpad export', () => {
     await shelf.call('notes.delete', { note });
   });
 
+  it('leaves remarks out of Markdown only with --for-others, which needs --yes for a mark without a partner', async () => {
+    const note = await writeNote(shelf, 'Offer', '{==900==}{>>Too low<<} %%or 700');
+    const exported = async (...args: string[]) => shell.run('export', await laptops.folder(), '--note', note, ...args);
+    const complete = await shelf.call('notes.export', { path: await laptops.folder(), note });
+    expect(await markdownIn(complete.folder)).toEqual({ 'Offer.md': '{==900==}{>>Too low<<} %%or 700' });
+    expect(await exported('--for-others')).toMatchObject({
+      stdout: '',
+      stderr: expect.stringMatching(/line 1.*--yes/s),
+    });
+    const { stdout, stderr } = await exported('--for-others', '--yes');
+    expect(await markdownIn(stdout.trim())).toEqual({ 'Offer.md': '900 ' });
+    expect(stderr).toBe('Left out the remarks in 1 note.\nLeft out the comments and suggestions in 1 note.\n');
+    await shelf.call('notes.delete', { note });
+  });
+
   it('leaves a title’s remark out of a Word file and its name', async () => {
     const note = await writeNote(shelf, 'Quote %%go down to 700%%', 'Price');
     expect((await toWord(folder, '--note', note)).stdout).toBe(`${path.join(folder, 'Quote.docx')}\n`);

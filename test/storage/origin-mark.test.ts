@@ -8,6 +8,7 @@ import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ExportedAttachments } from '../../src/import-export/export/exported-attachments.ts';
 import { copyImages } from '../../src/import-export/shared/image-copies.ts';
 import { replaceFile } from '../../src/storage/files/replace-file.ts';
 import { replaceBuiltIn } from '../support/replace-built-in.ts';
@@ -40,7 +41,12 @@ function replaceTool(error: Error | null): string[][] {
 describe.each([
   ['A saved file', '', () => replaceFile(join(root, name), content, { isFromOthers: true })],
   [
-    'An exported or mirrored file',
+    'An exported file',
+    'attachments',
+    () => new ExportedAttachments({ read: () => Promise.resolve(content) }, root, 'complete').copy(name),
+  ],
+  [
+    'A mirrored file',
     'attachments',
     () => copyImages(`[a](attachments/${name})`, { read: () => Promise.resolve(content) }, root),
   ],

@@ -1,10 +1,11 @@
 /** `raftpad export --format docx`. The CLI generates the file itself, so that members never have to load the library. */
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { numbered, safeFileName } from '../../api/files/file-names.ts';
 import type { UnsettledNote } from '../../api/import-export/open-questions.ts';
 import { paperFor } from '../../api/shared/region.ts';
 import { markOrigin } from '../../storage/files/origin-mark.ts';
+import { makeUserFolder, syncUserFolder } from '../../storage/files/user-folders.ts';
 import { readNotesToExport, readPictures, unclearPlaces } from '../../word/read-source.ts';
 import { TooLargeForWordError, type WordFile, type WordLoss, type WordLossKind } from '../../word/types.ts';
 import { buildWordFile } from '../../word/word-file.ts';
@@ -94,16 +95,18 @@ function paperLocale(): string {
 }
 
 /**
- * Writes to the first unused name and returns it. `stem` is the preferred path without its extension. Throws system
+ * Writes durably to the first unused name and returns it. `stem` is the preferred path without its extension. Throws system
  * errors.
  */
 async function writeNewFile(stem: string, bytes: Uint8Array): Promise<string> {
-  await mkdir(path.dirname(stem + ending), { recursive: true });
+  const folder = path.dirname(stem + ending);
+  await makeUserFolder(folder);
   for (let count = 1; ; count += 1) {
     const file = numbered(stem, count) + ending;
     try {
-      await writeFile(file, bytes, { flag: 'wx' });
+      await writeFile(file, bytes, { flag: 'wx', flush: true });
       await markOrigin(file);
+      await syncUserFolder(folder);
       return file;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EEXIST') continue;

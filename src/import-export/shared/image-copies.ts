@@ -10,12 +10,7 @@ import { nullIfMissing } from '../../storage/errors.ts';
  *
  * @returns the names of the images that this laptop does not have
  */
-export async function copyImages(
-  text: string,
-  attachments: AttachmentReader,
-  folder: string,
-  { isDurable = true } = {},
-): Promise<string[]> {
+export async function copyImages(text: string, attachments: AttachmentReader, folder: string): Promise<string[]> {
   const missing: string[] = [];
   for (const name of attachmentsIn(text)) {
     const path = join(folder, attachmentAddress(name));
@@ -27,7 +22,7 @@ export async function copyImages(
     }
     // Don't create parent folders, which could recreate the mount point of an unplugged disk.
     if (!(await exists(dirname(path)))) await mkdir(dirname(path));
-    await writeUserFile(path, content, { isFromOthers: true, isDurable });
+    await writeUserFile(path, content, { isFromOthers: true });
   }
   return missing;
 }

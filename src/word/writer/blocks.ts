@@ -5,7 +5,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { CheckBox, Paragraph, type IParagraphOptions, type ParagraphChild, type Table } from 'docx';
 import { calloutToneOf, type CalloutTone } from '../../markdown/callouts.ts';
-import { diagramSourceOf } from '../../markdown/diagrams.ts';
+import { diagramSourceOf, withoutDiagramRemarks } from '../../markdown/diagrams.ts';
 import { directionOf, type Direction } from '../../markdown/direction.ts';
 import { codeOf, directedTextOf, showsProperties, usedDefinitionsOf } from '../../markdown/exported-parts.ts';
 import { isPlacedAt, nameOf, nodeKinds, type NodeNameAt } from '../../markdown/node-kinds.ts';
@@ -207,7 +207,9 @@ class BlockWriter {
     const diagram = source === null ? null : pictures.diagram(source, textWidthTwips - this.#around.indent);
     if (diagram !== null) return this.#add('ltr', [diagram], { alignment: 'center' });
     if (source !== null) lose('diagrams');
-    const { label, code } = codeOf(node, note);
+    const { label, code: whole } = codeOf(node, note);
+    const code = source === null ? whole : withoutDiagramRemarks(whole);
+    if (code !== whole) lose('remarks');
     const head = label === '' ? [] : textRuns(`${label}\n`, { style: styleIds.small }, 'ltr');
     const runs = [...head, ...textRuns(code, {}, 'ltr')];
     size.addElements(runs.length);

@@ -5,7 +5,7 @@ import { attachmentAt, imageAt, savedFileName } from '../../api/attachments/atta
 import { shownTypeOf } from '../../api/attachments/file-kinds.ts';
 import { isFileName } from '../../markdown/captions.ts';
 import { directionControls, directionOf, type Direction } from '../../markdown/direction.ts';
-import { isGeneratedId } from '../../markdown/exported-parts.ts';
+import { isGeneratedId, labelWithoutRemarks } from '../../markdown/exported-parts.ts';
 import { elementOfTag } from '../../markdown/grammar/html-tags.ts';
 import { imageNodes, isOneOf, isPlacedAt, nameOf, type NodeNameAt } from '../../markdown/node-kinds.ts';
 import { isCriticMark } from '../../markdown/note-comments.ts';
@@ -268,7 +268,7 @@ export class InlineWriter {
   /** The description follows the picture, as in the editor. */
   #picture(node: SyntaxNode, name: string): InlineSpan {
     const { note, pictures, lose } = this.#scope;
-    const description = this.#shown.textOf(node);
+    const description = labelWithoutRemarks(node, note);
     const { roomTwips } = this.#setting;
     const picture = pictures.image(name, { description, width: note.widthOf(node), roomTwips });
     if (typeof picture === 'string') {

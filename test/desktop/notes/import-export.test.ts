@@ -205,10 +205,36 @@ describe('notes as files', () => {
       expect(await markdownIn(desktop.file('Offsite in Lisbon'))).toEqual({ 'Offsite in Lisbon.md': offsite });
     });
 
-    await step('are exported as one web page or PDF with images', async () => {
+    await step(
+      'keep their remarks and comments only in a complete copy, and neither choice is made for you',
+      async () => {
+        const text = '{==9,000==}{>>They pay late<<} %%or 7,000%%';
+        await writeNote(bo, 'Offer', text);
+        await ana.openNote('Offer');
+        await ana.untilText(text);
+        await ana.chooseInDialogs(desktop.file(''));
+        for (const purpose of ['complete', 'for-others']) {
+          await runCommand('Export this note');
+          await ana.get('confirm-button').press('Enter');
+          await ana.get('purpose-complete').waitFor();
+          expect(await ana.page.getByRole('dialog').getByRole('radio', { checked: true }).count()).toBe(0);
+          expect(await ana.get('confirm-button').isDisabled()).toBe(true);
+          await ana.get(`purpose-${purpose}`).press('Space');
+          if (purpose === 'for-others') await checkScreen(ana, 'export-purpose');
+          await ana.get('confirm-button').press('Enter');
+          await ana.get('confirm-dialog').waitFor({ state: 'detached' });
+        }
+        await ana.page.getByText('Left out: remarks in 1 note and comments in 1 note.').first().waitFor();
+        expect(await markdownIn(desktop.file('Offer'))).toEqual({ 'Offer.md': text });
+        expect(await markdownIn(desktop.file('Offer (2)'))).toEqual({ 'Offer.md': '9,000 ' });
+      },
+    );
+
+    await step('are exported as one web page or PDF with images, which say what they leave out', async () => {
       for (const format of ['html', 'pdf']) {
         await runCommand('Export all notes');
         await exportAs(format, `all.${format}`);
+        await ana.page.getByText(`all.${format}. Left out: remarks in 1 note and comments`).first().waitFor();
         await copyFile(
           desktop.file(`all.${format}`),
           join(import.meta.dirname, `../../../test-results/export.${format}`),
@@ -218,7 +244,7 @@ describe('notes as files', () => {
       expect(html).toContain(`<img src="data:image/png;base64,${icon.toString('base64')}"`);
       expect(html).toContain("default-src 'none'");
       const pdf = await readFile(desktop.file('all.pdf'), 'latin1');
-      expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(6);
+      expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(7);
       expect(pdf).toContain(`/Width ${icon.readUInt32BE(16)}`);
     });
   });

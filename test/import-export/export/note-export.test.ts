@@ -1,11 +1,14 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { hash } from 'node:crypto';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { backupName } from '../../../renderer/screens/backups/backup-name.ts';
 import { proposedFileName, safeFileName } from '../../../src/api/files/file-names.ts';
 import { exportNotes, type ExportedNote } from '../../../src/import-export/export/note-export.ts';
-import { iconAddress, markdownIn } from '../../support/members/folders.ts';
+import { icon, iconAddress, markdownIn } from '../../support/members/folders.ts';
+import { latitude, withExif } from '../../support/members/photos.ts';
+import { recordSyncs } from '../../support/recorded-syncs.ts';
 
 function notesOf(...notes: readonly (readonly [title: string, text: string])[]): ExportedNote[] {
   return notes.map(([title, text]) => ({ note: title, title, warnings: 0, changedAtMs: 0, text: () => text }));
@@ -64,6 +67,7 @@ describe('Exported notes', () => {
     attachments,
     linkedNote: () => undefined,
     name: 'Field team',
+    purpose: 'complete' as const,
     untitled: 'Untitled',
     progress: () => undefined,
   };
@@ -128,5 +132,76 @@ describe('Exported notes', () => {
     const notes = notesOf(['a', '1'], ['b', '2'], ['c', '3']);
     await expect(exportNotes(parent, notes, { ...options, progress })).rejects.toThrow('stopped');
     expect(await readdir(parent)).toEqual([]);
+  });
+
+  it('are all on the disk when the export ends, however many there are', { tags: 'posix' }, async () => {
+    const syncs = await recordSyncs();
+    const notes = notesOf(...Array.from({ length: 201 }, (_, count) => [`${count}`, `![](${iconAddress})`] as const));
+    const { folder } = await exportNotes(parent, notes, { ...options, attachments: { read: async () => icon } });
+    const written = (await readdir(folder, { recursive: true })).map((path) => join(folder, path));
+    expect(written).toHaveLength(203);
+    expect(await syncs.lacking([parent, folder, ...written])).toEqual([]);
+    expect(syncs.mostAtOnce).toBeGreaterThan(1);
+  });
+
+  describe('with remarks, comments and an old photo', () => {
+    const photo = withExif(icon, 1);
+    const photoAddress = `attachments/${hash('sha256', photo)}.png`;
+    const stored = new Map([
+      [basename(photoAddress), photo],
+      [basename(iconAddress), icon],
+    ]);
+    const withFiles = { ...options, attachments: { read: async (name: string) => stored.get(name) ?? null } };
+    const offer = `{==9,000==}{>>They pay late<<}\n%%![floor](${iconAddress})%%\n![site](${photoAddress})`;
+    const notes = notesOf(['Offer %%7,000%%', offer], ['Plan', 'Monday']);
+
+    it('keep everything in a complete copy', async () => {
+      const result = await exportNotes(parent, notes, withFiles);
+      expect(await markdownIn(result.folder)).toEqual({ 'Offer %%7,000%%.md': offer, 'Plan.md': 'Monday' });
+      expect(await readFile(join(result.folder, photoAddress))).toEqual(photo);
+      expect(result).not.toHaveProperty('omitted');
+    });
+
+    it('lose them for other people, along with the files that only a remark names', async () => {
+      const name = 'Offer %%7,000%%';
+      const { folder, omitted } = await exportNotes(parent, notes, { ...withFiles, name, purpose: 'for-others' });
+      expect([basename(folder), omitted]).toEqual(['Offer', { remarks: 1, comments: 1, locations: 1 }]);
+      const [file = '', ...others] = await readdir(join(folder, 'attachments'));
+      const copy = await readFile(join(folder, 'attachments', file));
+      expect([file, others, copy.includes(latitude)]).toEqual([`${hash('sha256', copy)}.png`, [], false]);
+      expect(await markdownIn(folder)).toEqual({
+        'Offer.md': `9,000\n![site](attachments/${file})`,
+        'Plan.md': 'Monday',
+      });
+    });
+
+    it.each([
+      ['Offer', '%%7,000%%'],
+      ['Offer', '900 %%or 700'],
+      ['Offer', '{==9,000==}{>>Too low<<}'],
+      ['Offer', `![](${photoAddress})`],
+      ['Offer <!-- late', ''],
+    ])('are not written until someone has chosen a purpose: %j, %j', async (title, text) => {
+      const exporting = exportNotes(parent, notesOf([title, text]), { ...withFiles, purpose: 'undecided' });
+      await expect(exporting).rejects.toMatchObject({ code: 'purpose-needed' });
+      expect(await readdir(parent)).toEqual([]);
+    });
+
+    it('need no purpose if they have none of these', async () => {
+      const text = `\`%%code%%\` ![](${iconAddress})`;
+      const { folder } = await exportNotes(parent, notesOf(['Plan', text]), { ...withFiles, purpose: 'undecided' });
+      expect(await markdownIn(folder)).toEqual({ 'Plan.md': text });
+    });
+
+    it('go to other people with an unpaired mark only if that is allowed', async () => {
+      const unclear = notesOf(['Offer', 'Price\n\n900 %%or 700']);
+      const forOthers = { ...options, purpose: 'for-others' } as const;
+      await expect(exportNotes(parent, unclear, forOthers)).rejects.toMatchObject({
+        code: 'unclear-remarks',
+        message: expect.stringContaining('“Offer”, line 3'),
+      });
+      const { folder } = await exportNotes(parent, unclear, { ...forOthers, allowUnclear: true });
+      expect(await markdownIn(folder)).toEqual({ 'Offer.md': 'Price\n\n900 ' });
+    });
   });
 });

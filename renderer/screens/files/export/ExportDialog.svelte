@@ -9,8 +9,10 @@
   import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import ExportFindings from './ExportFindings.svelte';
-  import { checkNotes, exportNotes, exportTitle, type ExportChecks, type ExportOutcome } from './exporting.ts';
+  import { checkNotes, exportDocument, exportTitle, type ExportChecks, type ExportOutcome } from './exporting.ts';
   import ExportReport from './ExportReport.svelte';
+  import { exportedSentence, MarkdownExport } from './markdown-export.ts';
+  import PurposeDialog from './PurposeDialog.svelte';
   import UnclearMarks from './UnclearMarks.svelte';
 
   /** `notes` is null to export all notes. `format` is preselected. */
@@ -20,17 +22,19 @@
   const t = $derived(i18n.messages.files);
   const exporting = new Action();
   const closed = new AbortController();
+  const markdown = untrack(() => new MarkdownExport(app, { notes: notes === null ? undefined : [...notes] }));
   let hasComments = $state(false);
+  let asksPurpose = $state(false);
   let report = $state.raw<ExportOutcome | null>(null);
   const title = $derived.by(() => {
     if (notes === null) return t.exportAllTitle;
     return notes.length > 1 ? i18n.messages.list.exportTitle(notes.length) : t.exportNoteTitle(exportTitle(app, notes));
   });
 
-  let checks = $state.raw<ExportChecks>({ unsettled: [], unclear: [] });
+  let checks = $state.raw<ExportChecks>({ unsettled: [], unclear: [], remarks: 0, comments: 0 });
   const check = async (): Promise<ExportChecks> => (checks = await checkNotes(app, notes, closed.signal));
   const checked = untrack(check);
-  // Markdown keeps all remarks anyway.
+  // For Markdown, these only matter once the purpose is known.
   const unclear = $derived(format === 'markdown' ? [] : checks.unclear);
   const warnings = $derived(
     openQuestionKinds.flatMap((kind) => {
@@ -49,18 +53,30 @@
     // A warning that appears only after the click needs another confirmation.
     const isNews = (checks.unsettled.length > 0 && !wasWarned) || unclear.some(({ note }) => !named.includes(note));
     if (closed.signal.aborted || isNews) return;
-    const outcome = await exportNotes(app, notes, { format, hasComments }, closed.signal);
+    if (format === 'markdown') return await saveMarkdown();
+    const outcome = await exportDocument(app, notes, { format, hasComments }, checks, closed.signal);
     if (outcome === null) return;
     if (outcome.losses.length > 0) report = outcome;
-    else {
-      app.toast.show(outcome.sentence);
-      onclose();
-    }
+    else finish(outcome.sentence);
+  }
+
+  /** The member has the last word: it also knows the photos, and any remark that has arrived since the check. */
+  async function saveMarkdown(): Promise<void> {
+    const outcome = checks.remarks + checks.comments > 0 ? 'purpose-needed' : await markdown.attempt('undecided');
+    if (outcome === 'purpose-needed') asksPurpose = true;
+    else if (typeof outcome === 'object') finish(exportedSentence(outcome));
+  }
+
+  function finish(sentence: string): void {
+    app.toast.show(sentence);
+    onclose();
   }
 </script>
 
 {#if report !== null}
   <ExportReport outcome={report} namesNotes={notes?.length !== 1} {onclose} />
+{:else if asksPurpose}
+  <PurposeDialog {markdown} unclear={checks.unclear} ondone={(result) => finish(exportedSentence(result))} {onclose} />
 {:else}
   <ConfirmDialog
     {title}
@@ -93,9 +109,10 @@
             i18n.messages.comments.inExport
           }
         </label>
+        {#if checks.remarks > 0}<p class="hint" data-testid="remarks-left-out">{t.remarksLeftOut}</p>{/if}
       {/if}
     </div>
-    {#if unclear.length > 0}<UnclearMarks notes={unclear} />{/if}
+    {#if unclear.length > 0}<UnclearMarks warning={t.unclear.warning} notes={unclear} />{/if}
     {#if warnings.length > 0}
       <div class="warning" role="alert" data-testid="export-warning">
         <p>{t.stillOpen}</p>

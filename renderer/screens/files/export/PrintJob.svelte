@@ -15,9 +15,9 @@
   const t = $derived(i18n.messages.files);
   let question = $state.raw<ExportChecks | null>(null);
 
-  async function print({ unsettled }: ExportChecks): Promise<void> {
+  async function print(checks: ExportChecks): Promise<void> {
     question = null;
-    await printNotes(app, notes, unsettled.length);
+    await printNotes(app, notes, checks);
     onclose();
   }
 
@@ -39,6 +39,6 @@
     onconfirm={() => void print(checks)}
     {onclose}
   >
-    <UnclearMarks notes={checks.unclear} />
+    <UnclearMarks warning={t.unclear.warning} notes={checks.unclear} />
   </ConfirmDialog>
 {/if}

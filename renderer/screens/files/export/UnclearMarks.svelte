@@ -3,15 +3,17 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { UnclearNote } from './exporting.ts';
 
-  let { notes }: { notes: readonly UnclearNote[] } = $props();
+  let { warning, notes }: { warning: string; notes: readonly UnclearNote[] } = $props();
   const t = $derived(i18n.messages.files.unclear);
 </script>
 
 <div role="alert" data-testid="unclear-warning">
-  <p>{t.warning}</p>
-  <ul>
-    {#each notes as { note, title, line } (note)}<li>{t.place(title, line)}</li>{/each}
-  </ul>
+  <p>{warning}</p>
+  {#if notes.length > 0}
+    <ul>
+      {#each notes as { note, title, line } (note)}<li>{t.place(title, line)}</li>{/each}
+    </ul>
+  {/if}
 </div>
 
 <style>

@@ -1,13 +1,16 @@
 /** Exports and prints the chosen notes, or all notes if `chosen` is null. */
 import { countWarnings, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
+import { noteForOthers, type NoteForOthers } from '../../../../src/markdown/for-others.ts';
 import { openQuestionsIn } from '../../../../src/markdown/open-questions.ts';
-import { titleBeforeRemark, unclearLineOf } from '../../../../src/markdown/remarks.ts';
+import { titleBeforeRemark } from '../../../../src/markdown/remarks.ts';
+import { runToCompletion } from '../../../../src/notes/text/run-to-completion.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import { linkLookup } from '../../../../src/text/link-owners.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { MemberError } from '../../../client/rpc.ts';
+import { withGaps } from './markdown-export.ts';
 import { maxHtmlLength } from './note-page.ts';
 import { PageWriter } from './page-writer.ts';
 
@@ -27,31 +30,25 @@ export interface UnclearNote {
 export interface ExportChecks {
   readonly unsettled: readonly UnsettledNote[];
   readonly unclear: readonly UnclearNote[];
+  /** The number of notes with remarks, and with comments. */
+  readonly remarks: number;
+  readonly comments: number;
 }
 
-/** Prompts for a destination and exports. Returns null if the user cancels. Throws MemberError. */
-export async function exportNotes(
+interface DocumentChoice {
+  readonly format: Exclude<ExportFormat, 'markdown'>;
+  readonly hasComments: boolean;
+}
+
+/** Prompts for a file and exports to it. Returns null if the user cancels. Throws MemberError. */
+export async function exportDocument(
   app: AppState,
   chosen: readonly string[] | null,
-  { format, hasComments }: { readonly format: ExportFormat; readonly hasComments: boolean },
+  { format, hasComments }: DocumentChoice,
+  { remarks, comments }: ExportChecks,
   signal: AbortSignal,
 ): Promise<ExportOutcome | null> {
   const t = i18n.messages;
-  const outcome = (sentence: string, missingImages: number): ExportOutcome => ({
-    sentence: missingImages === 0 ? sentence : `${sentence} ${t.files.missingImages(missingImages)}`,
-    losses: [],
-  });
-  if (format === 'markdown') {
-    const parent = await app.shell.chooseFile({ purpose: 'export-notes', name: '' });
-    if (parent === null) return null;
-    const params = {
-      path: parent.ticket,
-      untitled: t.notes.untitled,
-      notes: chosen === null ? undefined : [...chosen],
-    };
-    const { notes, folder, missingImages } = await app.connection.call('notes.export', params);
-    return outcome(t.backup.exported(notes, folder), missingImages);
-  }
   const name = exportTitle(app, chosen);
   if (format === 'docx') {
     const { createWordFile } = await import('./word-export.ts');
@@ -63,19 +60,23 @@ export async function exportNotes(
   const html = await render(app, chosen, maxHtmlLength[format], { hasComments, signal });
   if (signal.aborted) return null;
   const saved = await app.shell.savePage({ format, name, html }).catch(throwUnwritable);
-  return saved === null ? null : outcome(t.files.saved(saved.name), saved.missingImages);
+  if (saved === null) return null;
+  const omitted = { remarks, comments: hasComments ? 0 : comments, locations: 0 };
+  return { sentence: withGaps(t.files.saved(saved.name), saved.missingImages, omitted), losses: [] };
 }
 
 /** Opens the system print dialog. Shows any error in a toast. */
 export async function printNotes(
   app: AppState,
   chosen: readonly string[] | null,
-  unsettledNotes: number,
+  { unsettled, remarks, comments }: ExportChecks,
 ): Promise<void> {
   const t = i18n.messages;
   try {
     const html = await render(app, chosen, maxHtmlLength.pdf);
-    if (unsettledNotes > 0) app.toast.show(t.files.unsettledNotes(unsettledNotes));
+    const open = unsettled.length > 0 ? t.files.unsettledNotes(unsettled.length) : '';
+    const notice = withGaps(open, 0, { remarks, comments, locations: 0 });
+    if (notice !== '') app.toast.show(notice);
     await app.shell.printPage(html);
   } catch (error) {
     if (error instanceof MemberError) app.toast.show(t.failures[error.code]);
@@ -85,16 +86,17 @@ export async function printNotes(
 
 const notesCheckedAtOnce = 16;
 
-/** Finds open suggestions, conflicts, merge warnings and unclear marks. Skips a note that cannot be read, which the export itself reports. */
+/** Finds open questions, remarks, comments and unclear marks. Skips a note that cannot be read, which the export itself reports. */
 export async function checkNotes(
   app: AppState,
   chosen: readonly string[] | null,
   signal?: AbortSignal,
 ): Promise<ExportChecks> {
-  const check = async (note: string): Promise<UnsettledNote & { readonly line: number | null }> => {
+  const check = async (note: string): Promise<UnsettledNote & Omit<NoteForOthers, 'text'>> => {
     const { title, text } = await app.connection.call('notes.read', { note, local: true });
     const questions = { doubts: await countWarnings(app.connection, note), ...openQuestionsIn(text) };
-    return { note, title: title || i18n.messages.notes.untitled, ...questions, line: unclearLineOf(text) };
+    const { hadRemarks, hadComments, unclearLine } = runToCompletion(noteForOthers({ title, text }));
+    return { note, title: title || i18n.messages.notes.untitled, ...questions, hadRemarks, hadComments, unclearLine };
   };
   const waiting = [...(chosen ?? allNotes(app))];
   const checked = [];
@@ -104,7 +106,9 @@ export async function checkNotes(
   }
   return {
     unsettled: checked.filter(isUnsettled),
-    unclear: checked.flatMap(({ note, title, line }) => (line === null ? [] : { note, title, line })),
+    unclear: checked.flatMap(({ note, title, unclearLine: line }) => (line === null ? [] : { note, title, line })),
+    remarks: checked.filter(({ hadRemarks }) => hadRemarks).length,
+    comments: checked.filter(({ hadComments }) => hadComments).length,
   };
 }
 

@@ -4,7 +4,7 @@ import { attachmentAt, savedFileName } from '../../../../src/api/attachments/att
 import { shownTypeOf } from '../../../../src/api/attachments/file-kinds.ts';
 import { directionControls } from '../../../../src/markdown/direction.ts';
 import { escapeHtml, noteHtml } from '../../../../src/markdown/html.ts';
-import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
+import { parseForDocument } from '../../../../src/markdown/for-others.ts';
 import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../../../src/markdown/places.ts';
 import { linkLookup, type LinkLookup } from '../../../../src/text/link-owners.ts';
 import { prepareTex, katexOptions } from '../../../../src/markdown/formulas.ts';
@@ -69,7 +69,7 @@ export class NotePage {
   /** Without `commentWords`, the comments are left out. */
   add({ note, title }: TitledNote, text: string, commentWords: CommentStrings | null = null): void {
     const heading = escapeHtml(title.replaceAll(pending, ' '));
-    const parsed = ParsedNote.of(text.replaceAll(pending, '\ufffd'));
+    const parsed = parseForDocument(text.replaceAll(pending, '\ufffd'), commentWords !== null);
     const places = linkAnchorsOf(parsed);
     this.#places.set(note, places);
     const comments = commentWords && exportedComments(parsed, commentWords);

@@ -1,0 +1,70 @@
+/** Removes from a note's source what its authors keep among themselves. */
+import { ChangeSet, Text } from '@codemirror/state';
+import { criticMarksIn, readComment } from '../notes/text/critic-marks.ts';
+import { runToCompletion } from '../notes/text/run-to-completion.ts';
+import type { TextRange } from '../notes/text/text-range.ts';
+import { diagramRemarksIn } from './diagrams.ts';
+import { frontMatterOf } from './grammar/front-matter.ts';
+import { ParsedNote } from './parsed-note.ts';
+import { findComments, readRemarks, titleBeforeRemark, union } from './remarks.ts';
+
+interface TitledText {
+  readonly title: string;
+  readonly text: string;
+}
+
+/** The title and text for other people. The flags say what the original had. */
+export interface NoteForOthers extends TitledText {
+  readonly hadRemarks: boolean;
+  /** Suggestions count as comments. */
+  readonly hadComments: boolean;
+  /** The line with `Remarks.unclearAt`. Unless it is null, `text` may still have a remark, or lack ordinary words. */
+  readonly unclearLine: number | null;
+}
+
+/** Keeps commented passages in their current wording. Yields after each block. */
+export function* noteForOthers({ title, text }: TitledText): Generator<void, NoteForOthers> {
+  const { ranges, unclearAt } = yield* readRemarks(text);
+  const mayHaveDiagramRemarks = text.includes('%%') && /mermaid/i.test(text);
+  const remarks = mayHaveDiagramRemarks ? [...ranges, ...diagramRemarksIn(yield* ParsedNote.inSteps(text))] : ranges;
+  const comments = yield* findComments(text);
+  return {
+    title: titleBeforeRemark(title),
+    text: without(text, [...remarks, ...comments]),
+    hadRemarks: remarks.length > 0 || titleBeforeRemark(title) !== title,
+    hadComments: comments.length > 0,
+    unclearLine: unclearAt === null ? null : text.slice(0, unclearAt).split('\n').length,
+  };
+}
+
+/**
+ * Parses a note for HTML or Word, which leave out remarks and comments by their nodes. Removes those that have none:
+ * remarks in properties and, unless `keepsComments`, comments whose paragraph has become code or a formula.
+ */
+export function parseForDocument(text: string, keepsComments: boolean): ParsedNote {
+  const note = ParsedNote.of(text);
+  const properties = frontMatterOf(text);
+  // Valid properties are left out whole.
+  const remarks = properties?.syntax === 'broken' ? runToCompletion(readRemarks(properties.source)).ranges : [];
+  const comments = (keepsComments ? [] : criticMarksIn(text)).filter(
+    ({ from, source }) =>
+      readComment(source).signature !== null && note.tree.resolveInner(from, 1).name !== 'CriticComment',
+  );
+  const unparsed = [...remarks, ...comments];
+  return unparsed.length === 0 ? note : ParsedNote.of(without(text, unparsed));
+}
+
+/** Deletes ranges. One that fills its lines takes its line break along, because an empty line would split a list or a table. */
+export function removalOf(source: Text, ranges: readonly TextRange[]): ChangeSet {
+  const withOwnLines = ({ from, to }: TextRange): TextRange => {
+    const fillsLines = source.lineAt(from).from === from && source.lineAt(to).to === to;
+    return { from, to: fillsLines && to < source.length ? to + 1 : to };
+  };
+  return ChangeSet.of(union(ranges).map(withOwnLines), source.length);
+}
+
+function without(text: string, ranges: readonly TextRange[]): string {
+  if (ranges.length === 0) return text;
+  const source = Text.of(text.split('\n'));
+  return removalOf(source, ranges).apply(source).toString();
+}
