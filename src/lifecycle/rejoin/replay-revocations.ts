@@ -32,8 +32,8 @@ export async function replayRevocations(abandoned: AbandonedEpoch, cluster: Clus
       rejoins.admittedIndex(laptop) > abandoned.commonIndex);
   const proposed = revoked.filter(needsConfirmation);
   const expelled = revoked.filter((laptop) => !proposed.includes(laptop));
-  // Removing guests is tidying up, and a laptop that is unknown here has lost nothing.
-  const keepInvites = !expelled.some((laptop) => cluster.canExpel(laptop) && !cluster.parts.directory.isGuest(laptop));
+  // Whoever loses access, even a guest, may have seen one of this side's links. A laptop that is unknown here has lost nothing.
+  const keepInvites = !expelled.some((laptop) => cluster.canExpel(laptop));
   if (expelled.length > 0) await cluster.expel(expelled, stepTimeoutMs, { keepInvites });
   for (const invite of [...invitesToRevoke(abandoned, notes), ...unknownEndedInvites(abandoned, notes)])
     await invitations.carryRevocation(invite, stepTimeoutMs);

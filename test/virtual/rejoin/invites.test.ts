@@ -84,6 +84,22 @@ it.each([false, true])(
   },
 );
 
+it('the traveller’s removal of a guest ends the invites that the team has made since', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const guest = await group.addLaptop();
+  await group.arrange('ABCD');
+  await group.call(guest, 'joinByInvite', { link: (await group.call(ana, 'createInvite', { room: true })).link });
+  await group.office.gather();
+  await group.arrange('ABD');
+  await group.recover(chen);
+  await group.remove(chen, guest);
+  const { invite } = await group.call(ana, 'createInvite', { room: true });
+  await group.arrange('ABCD');
+  await group.rejoin(chen);
+  expect([membersOn(ana), notesOn(ana).invite(invite)?.state.type]).toEqual([['Ana', 'Bo', 'Chen'], 'revoked']);
+});
+
 it('the traveller’s invites stay revoked if someone explicitly removed him', async () => {
   const { group, state } = await hotel();
   const [ana, , chen] = group.laptops;
