@@ -1,4 +1,4 @@
-import type { InviteLine, Params, Results } from '../../../src/api/contract.ts';
+import type { InviteLine, Params, Results, RpcResponse } from '../../../src/api/contract.ts';
 import type { MethodWith } from '../../../src/api/method-traits.ts';
 import {
   firstFolder,
@@ -7,7 +7,7 @@ import {
   type GroupLine,
   type GroupList,
 } from '../../../src/api/shell/groups.ts';
-import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
+import type { Arrival, Shell, ShellParams } from '../../../src/api/shell/shell.ts';
 import { MemberError, type Member } from '../../client/rpc.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { setStorageGroup } from '../../ui/window-memory.ts';
@@ -92,14 +92,18 @@ export class GroupsState {
 
   /** Calls reject with a `MemberError`. */
   memberOf(folder: GroupFolder): OtherGroupClient {
-    const call = async <M extends MethodAcrossGroups>(method: M, params: Params<M>): Promise<Results[M]> => {
-      const response = await this.#shell.callGroup({ folder, method, params });
-      if (response === null) throw new MemberError('disconnected', 'the member of that group does not run');
-      if ('error' in response) throw new MemberError(response.error.data.code, response.error.message);
+    const call = async <M extends MethodAcrossGroups>(method: M, params: Params<M>): Promise<Results[M]> =>
       // The member is built from the same contract.
-      return response.result as Results[M];
-    };
+      resultOf(await this.#shell.callGroup({ folder, method, params })) as Results[M];
     return { call };
+  }
+
+  /** Starts another group without showing it. Throws MemberError. */
+  async start(names: ShellParams<'startGroup'>): Promise<GroupFolder> {
+    const started = await this.#shell.startGroup(names);
+    if (started === null) throw new MemberError('refused', 'every folder has a group');
+    resultOf(started.response);
+    return started.folder;
   }
 
   /** Delays group switches until `copy` settles, since reloading the page would interrupt it. */
@@ -121,4 +125,10 @@ export class GroupsState {
       }),
     );
   }
+}
+
+function resultOf(response: RpcResponse | null): unknown {
+  if (response === null) throw new MemberError('disconnected', 'the member of that group does not run');
+  if ('error' in response) throw new MemberError(response.error.data.code, response.error.message);
+  return response.result;
 }

@@ -28,6 +28,8 @@ const meetingMs = 30_000;
  * automatically.
  */
 export class InvitationsState {
+  /** Set on arriving in a group that was started for a room, until the Laptops page has offered its invite. */
+  isRoomWanted = false;
   readonly #window: InvitationsWindow;
   readonly #openOther: (link: string) => void;
   /** A link that arrived while the member was disconnected. */

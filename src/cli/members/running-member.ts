@@ -27,7 +27,7 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ['tryAgain', ['no-majority', 'busy', 'unreachable', 'too-many-waiting', 'stale-document', 'images-unsent']],
   ['tryAgain', ['no-successor', 'successor-unreachable', 'successor-behind', 'not-elected']],
   ['unconfirmed', ['timeout']],
-  ['refused', ['purpose-needed', 'unclear-remarks']],
+  ['refused', ['has-past', 'purpose-needed', 'unclear-remarks']],
   [
     'refused',
     ['refused', 'text-changed', 'already-a-member', 'too-large', 'invite-expired', 'invite-used', 'invite-revoked'],

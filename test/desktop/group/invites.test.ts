@@ -1,6 +1,7 @@
 import jsQR from 'jsqr';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { addressOf, everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { step, stepWith, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -151,8 +152,12 @@ describe('an invite', () => {
     });
 
     await step('a room invite lists its guests, and the app offers to remove them', async () => {
-      await app.page.getByText('Create another one').click();
+      await ana.call('notes.delete', { note: await writeNote(ana, 'Marks', '') });
+      await (await app.connectToMember()).call('notes.list', { linearizable: true });
+      await app.get('close-button').click();
+      await app.get('invite-button').click();
       await app.get('invite-for-room').check();
+      await app.get('invite-to-this-group').click();
       expect(await app.get('guests-vote').isChecked()).toBe(false);
       await app.get('guests-vote').check();
       await app.get('make-invite').click();

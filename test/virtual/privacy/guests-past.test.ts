@@ -20,7 +20,7 @@ async function lesson(invite: { room?: true }) {
   await group.office.time.pass(pauseMs);
   const newcomer = await group.addLaptop();
   await group.arrange('AB');
-  const { link } = await group.call(ana, 'createInvite', invite);
+  const { link } = await group.call(ana, 'createInvite', { ...invite, sharePast: true });
   await group.replace(ana, note, thread, 'quorum');
   await group.replace(ana, note, 'Secret answers', 'Good');
   await group.call(newcomer, 'joinByInvite', { link });
@@ -33,7 +33,7 @@ async function admitGuest(group: SplitGroup): Promise<Laptop> {
   await group.office.time.pass(pauseMs);
   const guest = await group.addLaptop();
   await group.arrange(group.laptops.map(({ name }) => name.charAt(0)).join(''));
-  const { link } = await group.call(group.laptops[0], 'createInvite', { room: true });
+  const { link } = await group.call(group.laptops[0], 'createInvite', { room: true, sharePast: true });
   await group.call(guest, 'joinByInvite', { link });
   await group.rejoined(guest);
   return guest;

@@ -49,7 +49,8 @@ function startAfresh(app: AppState): void {
 }
 
 function isReadyFor(app: AppState, { type }: Arrival, { phase }: MemberStatus): boolean {
-  if (['write', 'note', 'linked', 'backup', 'preview', 'restore'].includes(type)) return phase.type === 'member';
+  if (['write', 'note', 'linked', 'backup', 'preview', 'restore', 'room'].includes(type))
+    return phase.type === 'member';
   return type !== 'kept' || app.copies.lines.length > 0;
 }
 
@@ -81,6 +82,9 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       return await openLinkedNote(app, arrival.note);
     case 'for-me':
       return app.navigation.show('for-me');
+    case 'room':
+      app.invitations.isRoomWanted = true;
+      return app.navigation.show('laptops');
     case 'backup':
       return await app.openedFiles.open(arrival.ticket);
     case 'preview':
