@@ -82,7 +82,8 @@ it('the guest of a group that was started with copies receives none of the past'
   await group.replace(ana, note, `${thread}?\nSecret answers`, 'quorum?');
   await group.call(ana, 'notes.rename', { note, title: 'Quiz' });
 
-  const [host, guest] = [await group.addLaptop(), await group.addLaptop()];
+  const host = await group.addLaptop();
+  const guest = await group.addLaptop();
   await group.arrange('ABC');
   await group.call(host, 'create', { clusterName: 'Class' });
   const memberOf = (laptop: Laptop): Member => ({ call: (method, params) => laptop.call(method, params) });

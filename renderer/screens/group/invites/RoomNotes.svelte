@@ -3,6 +3,7 @@
   import type { SvelteSet } from 'svelte/reactivity';
   import type { NoteLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { previewBelowTitle } from '../../../review/plain-preview.ts';
   import { TitleOrder } from '../../../state/notes/title-order.ts';
   import { gridKeys } from '../../../ui/input/grid-keys.ts';
   import { leadsToResults } from '../../../ui/input/list-keys.ts';
@@ -67,7 +68,7 @@
           onchange={({ currentTarget }) => tick([line], currentTarget.checked)}
         />
         <bdi class="one-line">{line.title || t.notes.untitled}</bdi>
-        <bdi class="hint one-line">{line.preview}</bdi>
+        <bdi class="hint one-line">{previewBelowTitle(line)}</bdi>
       </label>
     </li>
   {:else}
