@@ -55,7 +55,7 @@ export function parseForDocument(text: string, keepsComments: boolean): ParsedNo
 }
 
 /** Deletes ranges. One that fills its lines takes its line break along, because an empty line would split a list or a table. */
-export function removalOf(source: Text, ranges: readonly TextRange[]): ChangeSet {
+export function hidingChanges(source: Text, ranges: readonly TextRange[]): ChangeSet {
   const withOwnLines = ({ from, to }: TextRange): TextRange => {
     const fillsLines = source.lineAt(from).from === from && source.lineAt(to).to === to;
     return { from, to: fillsLines && to < source.length ? to + 1 : to };
@@ -66,5 +66,5 @@ export function removalOf(source: Text, ranges: readonly TextRange[]): ChangeSet
 function without(text: string, ranges: readonly TextRange[]): string {
   if (ranges.length === 0) return text;
   const source = Text.of(text.split('\n'));
-  return removalOf(source, ranges).apply(source).toString();
+  return hidingChanges(source, ranges).apply(source).toString();
 }

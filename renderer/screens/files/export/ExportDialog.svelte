@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Results } from '../../../../src/api/contract.ts';
   import { openQuestionKinds } from '../../../../src/api/import-export/open-questions.ts';
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
@@ -76,7 +77,12 @@
 {#if report !== null}
   <ExportReport outcome={report} namesNotes={notes?.length !== 1} {onclose} />
 {:else if asksPurpose}
-  <PurposeDialog {markdown} unclear={checks.unclear} ondone={(result) => finish(exportedSentence(result))} {onclose} />
+  <PurposeDialog
+    {markdown}
+    unclear={checks.unclear}
+    ondone={(result: Results['notes.export']) => finish(exportedSentence(result))}
+    {onclose}
+  />
 {:else}
   <ConfirmDialog
     {title}
