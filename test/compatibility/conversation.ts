@@ -338,7 +338,7 @@ async function writeTogether(talk: Recorder): Promise<void> {
 
 async function manageVotes(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'setVotes', { votes: 'shrink' });
-  const { invite } = await talk.call('Ana', 'createInvite', { room: true });
+  const { invite } = await talk.call('Ana', 'createInvite', { room: true, sharePast: true });
   await talk.call('Ana', 'removeGuests', { invite });
   await talk.until('Bo', ({ cluster }) => cluster?.votes === 'shrink');
 }

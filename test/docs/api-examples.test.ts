@@ -367,7 +367,8 @@ async function useInvites(examples: ExampleRunner, ana: MemberProcess, bo: Membe
 
   const { invite } = await examples.run(ana, 'createInvite');
   await examples.run(ana, 'revokeInvite', { invite });
-  const room = await ana.call('createInvite', { room: true, guestsVote: true });
+  await examples.run(ana, 'previewRoom');
+  const room = await ana.call('createInvite', { room: true, guestsVote: true, sharePast: true });
   await examples.run(bo, 'readInvite', { link: room.link });
   await examples.run(bo, 'joinByInvite', { link: room.link });
   await untilBothCommit(ana, bo);

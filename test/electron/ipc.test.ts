@@ -31,6 +31,7 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     setProjector: note('setProjector', undefined),
     callGroup: note('callGroup', null),
     shareAttachment: note('shareAttachment', 'x'),
+    startGroup: note('startGroup', null),
     shareBackup: note('shareBackup', 'x'),
     memberState: note('memberState', { type: 'running' as const }),
     lastAnswers: note('lastAnswers', null),

@@ -8,14 +8,14 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../state/files/opened-files-state.svelte.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import ExportButton from '../files/export/ExportButton.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import OpenedBackup from './OpenedBackup.svelte';
   import UpdateOffer from '../shared/UpdateOffer.svelte';
 
   type Done =
     | { readonly type: 'saved'; readonly name: string; readonly result: Results['backup.save'] }
-    | { readonly type: 'imported'; readonly text: string }
-    | { readonly type: 'exported'; readonly result: Results['notes.export'] };
+    | { readonly type: 'imported' | 'exported'; readonly text: string };
 
   interface Props {
     clusterName: string;
@@ -37,7 +37,7 @@
 
   /** Asks for a file or folder, and passes it on. */
   function withFile(
-    purpose: 'save-backup' | 'open-backup' | 'export-notes',
+    purpose: 'save-backup' | 'open-backup',
     then: (ticket: string, name: string) => Promise<void>,
   ): void {
     done = null;
@@ -59,11 +59,6 @@
   }
 
   const save = (): void => withFile('save-backup', saveAs);
-  const exportNotes = (): void =>
-    withFile('export-notes', async (path) => {
-      const params = { path, untitled: t.notes.untitled, ...of };
-      done = { type: 'exported', result: await app.connection.call('notes.export', params) };
-    });
   const choose = (): void =>
     withFile('open-backup', async (ticket) => {
       const backup = await app.backupKeys.inspect(ticket);
@@ -81,13 +76,8 @@
         return `${saved} ${copy === undefined ? t.backup.savedWaiting : t.copies.savedWaiting(waiting)}`;
       }
       case 'imported':
+      case 'exported':
         return what.text;
-      case 'exported': {
-        const { notes, folder, missingImages, unsettled } = what.result;
-        const missing = missingImages > 0 ? ` ${t.files.missingImages(missingImages)}` : '';
-        const open = unsettled === undefined ? '' : ` ${t.files.unsettledNotes(unsettled.length)}`;
-        return t.backup.exported(notes, folder) + missing + open;
-      }
     }
   }
 </script>
@@ -101,9 +91,11 @@
       {t.backup.import}
     </button>
   {:else}
-    <button type="button" class="button" disabled={work.busy} data-testid="export-notes" onclick={exportNotes}>
-      {t.backup.export}
-    </button>
+    <ExportButton
+      {copy}
+      action={work}
+      onoutcome={(text: string | null) => (done = text === null ? null : { type: 'exported', text })}
+    />
   {/if}
 </div>
 {#if chosen === null}<BackupProgress />{/if}

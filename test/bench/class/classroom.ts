@@ -3,6 +3,7 @@ import type { EventTopic } from '../../../src/api/events.ts';
 import { Lan, membersOf } from '../../lan/support/lan.ts';
 import type { Machine, VirtualNetwork } from '../../lan/support/virtual-network.ts';
 import { CallError, everyoneVotes, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
+import { inviteRoom } from '../room-invite.ts';
 import { cpuSeconds, pidOf, time } from '../usage.ts';
 
 /** Generous, because 40 members saturate a small machine's CPU. */
@@ -117,12 +118,10 @@ function tcpPacketsOf(pid: number): number {
 
 /** All guests use one room invite at once. Versions without room invites admit them one at a time. */
 async function invite(host: MemberProcess, guests: readonly MemberProcess[]): Promise<void> {
-  const forRoom = await host
-    .call('createInvite', { room: true, guestsVote: true, timeoutMs })
-    .catch((error: unknown) => {
-      if (error instanceof CallError && error.code === 'invalid-request') return null;
-      throw error;
-    });
+  const forRoom = await inviteRoom(host, { guestsVote: true, timeoutMs }).catch((error: unknown) => {
+    if (error instanceof CallError && error.code === 'invalid-request') return null;
+    throw error;
+  });
   if (forRoom !== null) {
     await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link: forRoom.link })));
     return;

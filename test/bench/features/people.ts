@@ -1,6 +1,7 @@
 /** The features for a person with several laptops. */
 import assert from 'node:assert/strict';
 import { everyoneVotes, idOf, joinAt } from '../../support/members/harness.ts';
+import { inviteRoom } from '../room-invite.ts';
 import { probed, shortNoteId, startWithNotebook, timeoutMs, type Feature } from './trial.ts';
 
 export const peopleFeatures = {
@@ -15,7 +16,7 @@ export const peopleFeatures = {
     const second = await laptops.start(probed('Ana'));
     await joinAt(first, second);
     await everyoneVotes([first, second]);
-    const { link } = await first.call('createInvite', { room: true, timeoutMs });
+    const { link } = await inviteRoom(first, { timeoutMs });
     for (let size = 2; size < 4 * inputs.scale; size += 1) {
       const guest = await laptops.start({ name: `Guest ${size}` });
       await guest.call('joinByInvite', { link });

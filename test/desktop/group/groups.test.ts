@@ -184,7 +184,9 @@ describe('a laptop in two groups', () => {
         };
         return shown;
       });
-      const { link } = await (await connect(app, 'member-2')).call('createInvite', { room: true, guestsVote: true });
+      const { link } = await (
+        await connect(app, 'member-2')
+      ).call('createInvite', { room: true, guestsVote: true, sharePast: true });
       const [chen, guest] = await Promise.all(['Chen', 'Gus'].map((name) => desktop.members.start({ name })));
       await guest!.call('joinByInvite', { link });
 

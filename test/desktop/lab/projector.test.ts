@@ -35,7 +35,7 @@ describe('projector mode', () => {
     await step('mentions and notices are held back', async () => {
       await dean!.call('notes.append', { note: marks, text: '@Ito please decide', committed: true, ...longTimeout });
       await guest.call('joinByInvite', {
-        link: (await dean!.call('createInvite', { room: true, guestsVote: false })).link,
+        link: (await dean!.call('createInvite', { room: true, sharePast: true })).link,
       });
       const { notes } = await guest.call('notes.list', { linearizable: true, named: 'Secret answers', ...longTimeout });
       await guest.call('notes.delete', { note: notes[0]!.note, ...longTimeout });

@@ -151,7 +151,7 @@ export async function joinAsObservers(host: Laptop, ...guests: readonly Laptop[]
   const hasLevel = ({ cluster }: MemberStatus): boolean =>
     cluster?.featureLevel.current === cluster?.featureLevel.supported;
   await host.member.until('the feature level is raised', hasLevel, patienceMs);
-  const { link } = await host.member.call('createInvite', { room: true, guestsVote: false, timeoutMs: patienceMs });
+  const { link } = await host.member.call('createInvite', { room: true, sharePast: true, timeoutMs: patienceMs });
   await Promise.all(guests.map(({ member }) => member.call('joinByInvite', { link })));
 }
 

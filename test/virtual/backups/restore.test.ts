@@ -98,7 +98,7 @@ describe('restoring an automatic backup', () => {
     await o.call('notes.delete', { note: o.note });
     const guest = await o.office.addLaptop(GreetingEndpoint);
     o.office.arrange('AB');
-    await o.call('joinByInvite', { link: (await o.call('createInvite', { room: true })).link }, guest);
+    await o.call('joinByInvite', { link: (await o.call('createInvite', { room: true, sharePast: true })).link }, guest);
     await o.pass(pollMs);
     await o.choose(guest);
     const fresh = await o.newLaptop(guest);

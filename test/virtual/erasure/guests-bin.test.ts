@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { SplitGroup } from '../rejoin/split-group.ts';
 
 it.each([
-  ['a guest', { room: true }, ['Scribble']],
-  ['a guest with a vote', { room: true, guestsVote: true }, ['Scribble']],
+  ['a guest', { room: true, sharePast: true }, ['Scribble']],
+  ['a guest with a vote', { room: true, sharePast: true, guestsVote: true }, ['Scribble']],
   ['a colleague', {}, ['Scribble', 'Answers']],
 ])('the bin of %s who joins after a deletion', async (_who, invite, titles) => {
   const group = await SplitGroup.open({ laptops: 1 });
@@ -26,7 +26,7 @@ it.each([
 });
 
 it.each([
-  ['a guest', { room: true }, []],
+  ['a guest', { room: true, sharePast: true }, []],
   ['a colleague', {}, ['Answers']],
 ])('the bin hides earlier notes while %s catches up, and is listed again afterwards', async (_who, invite, after) => {
   const group = await SplitGroup.open({ laptops: 1 });
@@ -59,7 +59,9 @@ it('a former guest who returns as a member is told to list the bin again', async
   await group.call(ana, 'notes.delete', { note });
   const bo = await group.addLaptop();
   await group.arrange('AB');
-  await group.call(bo, 'joinByInvite', { link: (await group.call(ana, 'createInvite', { room: true })).link });
+  await group.call(bo, 'joinByInvite', {
+    link: (await group.call(ana, 'createInvite', { room: true, sharePast: true })).link,
+  });
   await group.rejoined(bo);
   await group.call(bo, 'leave', {});
   // These separate Bo's two admissions, so that they arrive in different frames.

@@ -19,7 +19,7 @@ export const joining = {
     const newcomer = chooseNewcomer(turn);
     const kind = turn.random.pick([{}, {}, { room: true }, { room: true, guestsVote: false }]);
     turn.say(`${newcomer.name} ${JSON.stringify(kind)}`);
-    const { link } = await turn.call('createInvite', kind);
+    const { link } = await turn.call('createInvite', { ...kind, sharePast: true });
     turn.ledger.removals.delete(newcomer);
     if ('room' in kind) turn.ledger.guests.add(newcomer);
     await turn.call('joinByInvite', { link }, newcomer);
