@@ -28,6 +28,7 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ['tryAgain', ['no-successor', 'successor-unreachable', 'successor-behind', 'not-elected']],
   ['tryAgain', ['backup-not-downloaded']],
   ['unconfirmed', ['timeout']],
+  ['refused', ['has-past', 'purpose-needed', 'unclear-remarks']],
   [
     'refused',
     ['refused', 'text-changed', 'already-a-member', 'too-large', 'invite-expired', 'invite-used', 'invite-revoked'],
