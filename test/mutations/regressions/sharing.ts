@@ -63,11 +63,7 @@ export const sharing: readonly Regression[] = [
     file: 'src/notebook/sharing/local-edit-sharing.ts',
     snippet: 'sharesRestoredNote(edit) && decisions.roundOf(link, note) > 0',
     replacement: 'false',
-    tests: [
-      { file: 'test/virtual/visitors/group-links.test.ts' },
-      { file: 'test/virtual/visitors/consent.test.ts' },
-      { file: 'test/virtual/visitors/held-notes.test.ts' },
-    ],
+    tests: [{ file: 'test/virtual/visitors/restored-notes.test.ts' }],
   },
   {
     name: 'A visitor cannot type a word that starts with a protected tag',
