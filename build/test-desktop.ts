@@ -19,7 +19,7 @@ import { appBundles, buildIfNeeded, servedPages } from './build.ts';
 import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
 import { prepareLaunch } from './runtime/launch.ts';
 import { findAllOnPath, output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
-import { runInParallel, type Job } from './side-by-side.ts';
+import { runInParallel, type Job } from './test-runs/jobs.ts';
 import { costliestFirst, readCosts } from './test-runs/costs.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
 import { allDesktopFiles, editorFiles, otherBrowsersFile } from './test-runs/files.ts';

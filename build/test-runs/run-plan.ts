@@ -1,5 +1,5 @@
 import { packageScripts } from '../project.ts';
-import { reportOf, runJob } from '../side-by-side.ts';
+import { reportOf, runJob } from './jobs.ts';
 import { withPreparations, type Plan, type Step } from './plan.ts';
 import { reportSkipped, skippedStatus } from './skipped.ts';
 import { hasFailed, type StepOutcome } from './summary.ts';

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import os from 'node:os';
-import { exitStatus, forwardSignalTo, projectDirectory, ScriptError } from './project.ts';
-import { takeChildCpuSeconds } from './test-runs/cpu-time.ts';
-import { addToReport } from './test-runs/report.ts';
-import { skippedStatus } from './test-runs/skipped.ts';
-import type { Duration } from './test-runs/summary.ts';
+import { exitStatus, forwardSignalTo, projectDirectory, ScriptError } from '../project.ts';
+import { takeChildCpuSeconds } from './cpu-time.ts';
+import { addToReport } from './report.ts';
+import { skippedStatus } from './skipped.ts';
+import type { Duration } from './summary.ts';
 
 export interface Job {
   readonly title: string;
