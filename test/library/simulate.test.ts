@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { simulate } from '../../src/library/testing.ts';
 import { seeds } from '../support/seeded-random.ts';
 import { accounts, transfers, type Balances } from './support/accounts.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const encode = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
 async function loadEntries(chunks: AsyncIterable<Uint8Array>): Promise<Balances> {
@@ -13,7 +14,7 @@ async function loadEntries(chunks: AsyncIterable<Uint8Array>): Promise<Balances>
   return balances;
 }
 
-it.each(seeds(3))('a sound machine survives the faults of seed %i', async (seed) => {
+it.each(seeds(sampleSize(5)))('a sound machine survives the faults of seed %i', async (seed) => {
   const report = await simulate({ ...transfers, seed });
 
   expect(report.history.length).toBeGreaterThan(50);

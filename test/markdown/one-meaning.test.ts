@@ -9,6 +9,7 @@ import { columnsOf } from '../../src/markdown/table-columns.ts';
 import { randomNote } from './support/random-notes.ts';
 import { normalizeText, editorText, exportedText } from './support/seen-text.ts';
 import { oneSeed } from '../support/seeded-random.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 it('the editor, export, search and member all interpret a random note as intended', async () => {
   const seed = oneSeed();
@@ -21,7 +22,7 @@ it('the editor, export, search and member all interpret a random note as intende
       expect(found.tags).toEqual([...new Set(tags)]);
       expect(found.links.map(({ title }) => title)).toEqual(links);
     }),
-    { seed, numRuns: 100 },
+    { seed, numRuns: sampleSize(500) },
   );
 });
 

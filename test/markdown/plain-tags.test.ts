@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { frontMatterOf, tagPropertiesOf } from '../../src/markdown/grammar/front-matter.ts';
 import { hasOnlyPlainTags, isTagProperty } from '../../src/markdown/grammar/properties.ts';
 import { oneSeed } from '../support/seeded-random.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 it.each([
   ['title: "A: b"\ntags: [trip, year/y1]\nstatus: open', true],
@@ -35,6 +36,6 @@ it(`tags are the same with and without the YAML parser (seed ${oneSeed()})`, asy
       const text = `---\n${properties.join('\n')}\n---\nText`;
       expect(tagPropertiesOf(text).properties).toEqual(frontMatterOf(text)?.properties.filter(isTagProperty) ?? []);
     }),
-    { numRuns: 5_000 },
+    { numRuns: sampleSize(5_000) },
   );
 });

@@ -9,6 +9,7 @@ import { hasTag } from '../../src/markdown/tags/tag-names.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { oneSeed } from '../support/seeded-random.ts';
 import { randomLine } from './support/random-notes.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const name = fc.constantFrom('trip', 'trip/spain', 'lisbon', '旅行', '1a1a1a');
 const names = fc.array(name, { minLength: 1, maxLength: 3 });
@@ -69,6 +70,6 @@ it('adding, moving, renaming and removing tags leaves all other visible words un
         source = after;
       }
     }),
-    { seed: oneSeed(), numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 150) },
+    { seed: oneSeed(), numRuns: sampleSize(750) },
   );
 });

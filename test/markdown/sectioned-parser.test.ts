@@ -4,6 +4,7 @@ import { expect, it, vi } from 'vitest';
 import { bodyParser, noteParser as whole } from '../../src/markdown/grammar/note-parser.ts';
 import { SectionedParser } from '../../src/markdown/grammar/sectioned-parser.ts';
 import { oneSeed, seededRandom } from '../support/seeded-random.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const sectioned = new SectionedParser(bodyParser, 300);
 
@@ -55,7 +56,7 @@ it('a sectioned parse matches a full parse after each of many random changes', (
   for (let count = 0; count < 150; count += 1) text += pieces[pick(pieces.length)]!;
   let tree = sectioned.parse(text);
   let fragments = TreeFragment.addTree(tree);
-  for (let change = 0; change < 1_500; change += 1) {
+  for (let change = 0; change < sampleSize(7_500); change += 1) {
     const from = pick(text.length + 1);
     const to = Math.min(text.length, from + (random() < 0.4 ? pick(random() < 0.1 ? 400 : 12) : 0));
     const inserted = random() < 0.7 ? pieces[pick(pieces.length)]! : '';

@@ -4,6 +4,7 @@ import { isFirstBlock, ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { SelectiveParser } from '../../src/markdown/selective-parser.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { randomNote } from './support/random-notes.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const parser = new SelectiveParser((text) => /#[^\s#]|\[\[|\[[ xX]\]/.test(text));
 
@@ -34,8 +35,8 @@ const jumbledNote = fc
   .map((parts) => parts.flat(2).join(''));
 
 it.each([
-  ['well-formed notes', randomNote.map(({ source }) => source), 200],
-  ['notes with unbalanced marks', jumbledNote, 5_000],
+  ['well-formed notes', randomNote.map(({ source }) => source), sampleSize(500)],
+  ['notes with unbalanced marks', jumbledNote, sampleSize(7_500)],
 ])('finds the same nodes as the full parser in %s', async (_kind, notes, numRuns) => {
   const agrees = (text: string): void => {
     expect(nodesIn(runToCompletion(parser.parse(text)))).toEqual(nodesIn(ParsedNote.of(text)));

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { tagsAndLinksOf } from '../../src/markdown/note-contents.ts';
 import { isWithin } from '../../src/markdown/tags/tag-names.ts';
 import { TagReader } from '../../src/markdown/tags/tag-reader.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const wanted = ['a', 'b', 'c', 'd', 'a/e'];
 const piece = fc.constantFrom(
@@ -49,6 +50,6 @@ it('the incremental tag reader finds the same tags as a full parse', async () =>
         expect(step.value, source).toEqual(wanted.filter((tag) => tags.some((name) => isWithin(name, tag))));
       }
     }),
-    { numRuns: 200 },
+    { numRuns: sampleSize(1_000) },
   );
 });

@@ -25,6 +25,7 @@ import {
   wordsIn,
 } from '../markdown/review/support/reports.ts';
 import { committed, editBy, edited, log, merge, replaced, sign } from './apart.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 function commented(note: StampedNote, from: number, to: number, writer: string, id = 'c', text = 'Why?'): StampedNote {
   const marks = threadSplices(from, note.text.sliceString(from, to), id.padStart(6, '0'), comment(id, text));
@@ -233,27 +234,30 @@ const versionsIn = (text: string): string[] =>
 const commentsIn = ({ text }: StampedNote): string[] =>
   criticMarksOf(ParsedNote.of(text.toString())).flatMap(({ type, source }) => (type === 'comment' ? source : []));
 
-it.each(seeds(100))('comments and suggestions never affect the merged text, and are never lost (seed %i)', (seed) => {
-  const random = new Random(seed);
-  const start = committed(randomReport(random));
-  let base: Twins = { plain: start, reviewed: start };
-  while (random.chance(0.6)) base = withRandomThread(random, base, log);
-  base = { plain: start, reviewed: committed(base.reviewed.text.toString()) };
-  let all = afterRandomWork(random, base, 'Ana', random.pick([log, 'Ana']));
-  for (const name of ['Bo', 'Dee']) {
-    const returning = afterRandomWork(random, base, name, name);
-    const old = commentsIn(base.reviewed);
-    const sides = [all.reviewed, returning.reviewed].map(commentsIn);
-    const comments = sides.flat().filter((each) => !old.includes(each) || sides.every((side) => side.includes(each)));
-    all = merged(all, returning);
-    expect(commentsIn(all.reviewed)).toEqual(expect.arrayContaining(comments));
-    const text = withoutCriticMarks(all.reviewed.text.toString());
-    const plain = all.plain.text.toString();
-    // A comment can decide which version of a conflict comes first.
-    if (text !== plain && plain.includes('\n> ')) return expect(versionsIn(text)).toEqual(versionsIn(plain));
-    expect(text).toBe(plain);
-  }
-});
+it.each(seeds(sampleSize(200)))(
+  'comments and suggestions never affect the merged text, and are never lost (seed %i)',
+  (seed) => {
+    const random = new Random(seed);
+    const start = committed(randomReport(random));
+    let base: Twins = { plain: start, reviewed: start };
+    while (random.chance(0.6)) base = withRandomThread(random, base, log);
+    base = { plain: start, reviewed: committed(base.reviewed.text.toString()) };
+    let all = afterRandomWork(random, base, 'Ana', random.pick([log, 'Ana']));
+    for (const name of ['Bo', 'Dee']) {
+      const returning = afterRandomWork(random, base, name, name);
+      const old = commentsIn(base.reviewed);
+      const sides = [all.reviewed, returning.reviewed].map(commentsIn);
+      const comments = sides.flat().filter((each) => !old.includes(each) || sides.every((side) => side.includes(each)));
+      all = merged(all, returning);
+      expect(commentsIn(all.reviewed)).toEqual(expect.arrayContaining(comments));
+      const text = withoutCriticMarks(all.reviewed.text.toString());
+      const plain = all.plain.text.toString();
+      // A comment can decide which version of a conflict comes first.
+      if (text !== plain && plain.includes('\n> ')) return expect(versionsIn(text)).toEqual(versionsIn(plain));
+      expect(text).toBe(plain);
+    }
+  },
+);
 
 it('a comment elsewhere does not undo a join that restores an older text of the line', () => {
   const start = commentedOn(committed('Trip\n\nBudget\n\n- tents stove'), 'Trip', log);

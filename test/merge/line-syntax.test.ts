@@ -5,6 +5,7 @@ import { isFence, isHeading, isListItem, isDelimiterRow } from '../../src/merge/
 import { rowOf, rowText, splitMarker } from '../../src/merge/words/line-syntax.ts';
 import { randomNote } from '../markdown/support/random-notes.ts';
 import { fixedSeed } from '../support/seeded-random.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const otherSpellings =
   '\n\n* * *\n\n+ a\n+\n\n~~~\na\n~~~\n\n```a``` b\n\n$$a$$\n\n#tag\n\na | b\n:-|-\n[[c|d]] | e\\|f\n\\\\| g';
@@ -41,7 +42,7 @@ it("the merge's line scanner agrees with the Markdown parser on list markers, he
         expect([row.cells.map((cell) => cell.trim()), rowText(row)]).toEqual([cells, line]);
       }
     }),
-    { seed, numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 50) },
+    { seed, numRuns: sampleSize(250) },
   );
 });
 

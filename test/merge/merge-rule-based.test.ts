@@ -189,7 +189,7 @@ const rareSeeds = [
 it('random edits on three laptops never lose words or run them together, whoever merges', () => {
   let current = 0;
   onTestFailed(() => console.error(`RAFTPAD_SEED=${current}`));
-  for (const seed of [...seeds(Number(process.env['RAFTPAD_RUNS'] ?? sampleSize(300))), ...rareSeeds]) {
+  for (const seed of [...seeds(sampleSize(300)), ...rareSeeds]) {
     current = seed;
     const random = new Random(seed);
     let count = 0;

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteSums } from '../../src/raft/byte-sums.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 /** A fraction of the entries. A random double between 0 and 1 would nearly always be close to 0. */
 const percent = fc.nat(100);
@@ -40,7 +41,7 @@ describe('The sums of entry sizes', () => {
           }
         }
       }),
-      { numRuns: 1_000 },
+      { numRuns: sampleSize(5_000) },
     );
   });
 });

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EntryList } from '../../src/raft/entry-list.ts';
 import { asLogIndex, asMemberId, asSequence, asTerm, type LogEntry } from '../../src/raft/types.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const receivedBytes = 20_000;
 
@@ -50,7 +51,7 @@ test('an EntryList matches a plain array after any sequence of pushes, packs, tr
       expect(list.slice(0, list.length + 1).map(textOf)).toEqual(expected.map(textOf));
     }
   });
-  await fc.assert(property);
+  await fc.assert(property, { numRuns: sampleSize(150) });
 });
 
 test('packed entries do not retain the buffers they arrived in', () => {

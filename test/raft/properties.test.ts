@@ -23,6 +23,7 @@ import {
   type LogEntry,
 } from '../../src/raft/types.ts';
 import { A, configurationOf, entry, logOf } from './support/test-member.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const membersOf = (count: number) => Array.from({ length: count }, (_, position) => asMemberId(`m${position}`));
 
@@ -309,7 +310,7 @@ describe('A configuration change', () => {
         expect(meet(old, appended)).toBe(true);
         expect(meet(appended, after)).toBe(true);
       }),
-      { numRuns: 50 },
+      { numRuns: sampleSize(250) },
     );
   });
 });

@@ -12,6 +12,7 @@ import { SearchedText } from '../../src/search/searched-text.ts';
 import { excerptAround, searchWords, wordRanges } from '../../src/search/words.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { randomLine } from '../markdown/support/random-notes.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const filler = 'Nothing of interest here. '.repeat(20);
 
@@ -118,7 +119,7 @@ it('the search prefilter accepts every visible word, even one with markup inside
       const sieve = new WordPrefilter(fold(text));
       expect(prefilterTerms([shown]).filter((word) => !sieve.mayContain([word]))).toEqual([]);
     }),
-    { numRuns: 200 },
+    { numRuns: sampleSize(1_000) },
   );
 });
 
@@ -132,7 +133,7 @@ it('the plain-text fast path finds everything that the parser does', async () =>
       const searched = runToCompletion(SearchedText.of(Text.of(source.split('\n'))));
       expect(searched.find([shown])).not.toBeNull();
     }),
-    { numRuns: 200 },
+    { numRuns: sampleSize(1_000) },
   );
 });
 

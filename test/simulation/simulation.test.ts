@@ -65,8 +65,8 @@ const formerFailures = [
 describe('A simulated cluster with all kinds of faults', () => {
   it('upholds every invariant on a fixed set of seeds that covers nearly all situations', () => {
     const coverage = new Coverage();
-    for (const seed of seedsUpTo(sampleSize(120))) coverage.add(run(seed).coverage);
-    for (const seed of seedsUpTo(sampleSize(30))) coverage.add(run(seed, 'keep').coverage);
+    for (const seed of seedsUpTo(sampleSize(200))) coverage.add(run(seed).coverage);
+    for (const seed of seedsUpTo(sampleSize(50))) coverage.add(run(seed, 'keep').coverage);
     if (isThorough) expect(coverage.missing().filter((name) => !rare.includes(name))).toEqual([]);
   });
 
@@ -82,8 +82,9 @@ describe('A simulated cluster with all kinds of faults', () => {
 
   it("upholds every invariant on this run's seeds", () => {
     const first = 1_000_000 + oneSeed();
-    console.log(`seeds: ${first} to ${first + 29}`);
-    for (let seed = first; seed < first + 30; seed += 1) run(seed);
+    const last = first + sampleSize(150) - 1;
+    console.log(`seeds: ${first} to ${last}`);
+    for (let seed = first; seed <= last; seed += 1) run(seed);
   });
 
   it('violates an invariant if detection of restored data directories is disabled', () => {

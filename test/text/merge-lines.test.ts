@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mergeLines } from '../../src/text/merge-lines.ts';
 import { keepVersion, conflictAt } from '../../src/text/second-version.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const heading = '> **Ana · 2026-03-14 09:30**';
 /** `|` separates lines. */
@@ -51,7 +52,7 @@ it('every line that either side added or changed appears exactly once in the res
       expect(words(merged(base, theirs, own))).toEqual(words(theirs + own));
       expect([merged(base, base, own), merged(base, own, base), merged(base, own, own)]).toEqual([own, own, own]);
     }),
-    { numRuns: 500 },
+    { numRuns: sampleSize(2_500) },
   );
 });
 

@@ -2,6 +2,7 @@ import { Text } from '@codemirror/state';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diffText, longDifferences } from '../../src/text/text-diff.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const text = (value: string): Text => Text.of(value.split('\n'));
 const changed = (before: string, after: string): readonly unknown[] => diffText(text(before), text(after)).toJSON();
@@ -14,7 +15,7 @@ describe('the text diff', () => {
       fc.property(texts, texts, (before, after) => {
         expect(diffText(text(before), text(after)).apply(text(before)).toString()).toBe(after);
       }),
-      { numRuns: 2_000 },
+      { numRuns: sampleSize(10_000) },
     );
   });
 

@@ -4,6 +4,7 @@ import { isMember } from '../../src/raft/configuration.ts';
 import { readMemberFile } from '../../src/storage/identity/member-file.ts';
 import { clusterOf, phaseOf, SplitGroup } from './rejoin/split-group.ts';
 import type { Laptop } from './support/laptop.ts';
+import { sampleStride } from '../support/thorough.ts';
 
 describe('a joining laptop that disconnects before its notes arrive', () => {
   async function halfJoined() {
@@ -237,7 +238,7 @@ async function returningTraveller(group: SplitGroup, note: string) {
 it.each(Object.entries(transitions))(
   'a disk that fills up partway through a %s only delays it',
   async (_name, prepare) => {
-    for (let writes = 1, hasFilled = true; hasFilled; writes += 2) {
+    for (let writes = 1, hasFilled = true; hasFilled; writes += sampleStride) {
       const group = await SplitGroup.open({ laptops: 3 });
       const { time } = group.office;
       const transition = await prepare(group, await group.office.createNote('Plan'));

@@ -5,6 +5,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { seeds } from '../support/seeded-random.ts';
 import { Office } from './support/office.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 /** Long enough for streams to close or open, for an election, and for drafts to start or merge. */
 const stepMs = 10_000;
@@ -34,7 +35,7 @@ async function begin(laptops: number, seed: number, lines: readonly string[]) {
   };
 }
 
-describe.each(seeds(2))('with any timing (seed %i)', (seed) => {
+describe.each(seeds(sampleSize(5)))('with any timing (seed %i)', (seed) => {
   it('a line that both sides moved and one edited is never duplicated without a warning', async () => {
     const line = 'Call the ferry office today';
     const lines = ['Trip', 'Pack two tents', line, 'Buy gas and bread', 'Print our map', 'Water all plants', 'Lock up'];

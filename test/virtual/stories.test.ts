@@ -4,6 +4,8 @@ import { failuresIn, playReconnections, stories } from './stories/all-returns.ts
 import { delays } from './stories/delays.ts';
 import { defaultOrder, orders } from './stories/orders.ts';
 import { playStory } from './stories/play-story.ts';
+import { regressionStories } from './stories/regression-stories.ts';
+import { isThorough } from '../support/thorough.ts';
 
 const seed = fixedSeed(1);
 const otherOrders = orders.filter((order) => order !== defaultOrder);
@@ -14,7 +16,12 @@ describe(`each story ends correct or flagged, with the same lines as in the calm
     const order = otherOrders.at((position + seed) % otherOrders.length)!;
     const delay = delays.at((position + seed) % delays.length)!;
     it(`${story.name}: calm, ${order.name}, and ${delay.name}`, async () => {
-      expect(failuresIn(await playReconnections(story, seed, [defaultOrder, order, delay]))).toEqual([]);
+      // CI divides the two timings between the two roles, unless the story has failed before.
+      const isWhole = isThorough || regressionStories.includes(story);
+      const returns = isWhole
+        ? await playReconnections(story, seed, [defaultOrder, order, delay])
+        : await playReconnections(story, seed, [defaultOrder, order], [defaultOrder, delay]);
+      expect(failuresIn(returns)).toEqual([]);
     });
   }
 });

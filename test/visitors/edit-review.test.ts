@@ -8,6 +8,7 @@ import { isWithin } from '../../src/markdown/tags/tag-names.ts';
 import { TagReader } from '../../src/markdown/tags/tag-reader.ts';
 import { keepsSurrogatePairs } from '../../src/notes/text/unicode.ts';
 import { limits } from '../../src/notes/types.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const guarded = ['template', 'work'];
 const hash = 'ab'.repeat(32);
@@ -107,7 +108,7 @@ describe("a visitor's edit", () => {
         expect(tagsOf(kept.apply(before))).toEqual(tagsOf(before));
         expect(keepsSurrogatePairs(kept, before)).toBe(true);
       }),
-      { numRuns: 300 },
+      { numRuns: sampleSize(1_500) },
     );
   });
 });

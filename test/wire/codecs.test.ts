@@ -7,6 +7,7 @@ import { asEventId, asLogIndex, asMemberId, asRequestId, asSequence, asTerm } fr
 import { DecodeError } from '../../src/wire/checks.ts';
 import { raftpad } from '../../src/wire/generated/raftpad.js';
 import * as arbitrary from './arbitraries.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 interface Subject<T> {
   readonly name: string;
@@ -85,7 +86,7 @@ describe.each(subjects)('$name', ({ values, encode, decode }) => {
   test('either decodes or throws DecodeError, given random bytes', async () => {
     await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => void attempt(decode, bytes)),
-      { numRuns: 500 },
+      { numRuns: sampleSize(2_500) },
     );
   });
 
@@ -104,7 +105,7 @@ describe.each(subjects)('$name', ({ values, encode, decode }) => {
         }
         attempt(decode, bytes);
       }),
-      { numRuns: 500 },
+      { numRuns: sampleSize(2_500) },
     );
   });
 });

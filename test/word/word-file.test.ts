@@ -10,6 +10,7 @@ import { png } from '../support/members/images.ts';
 import { latitude, withExif } from '../support/members/photos.ts';
 import { comment, exported } from './support/exported.ts';
 import { elementsIn, paragraphsIn, picturesIn, textIn, valuesIn } from './support/word-parts.ts';
+import { sampleSize } from '../support/thorough.ts';
 
 const runWith = (xml: string, text: string): string => elementsIn(xml, 'w:r').find((run) => textIn(run) === text)!;
 const pictureOf = (bytes: Buffer, width: number, height: number): WordPicture => ({
@@ -39,7 +40,7 @@ describe('a Word file', () => {
         const { lines } = await exported(text);
         expect(letters(lines.join(''))).toBe(letters(decodeHTML(html.replace(/<[^>]*>/g, ''))));
       }),
-      { numRuns: 40 },
+      { numRuns: sampleSize(100) },
     );
   });
 

@@ -5,6 +5,7 @@ import { isProgram, shownTypeOf } from '../../../src/api/attachments/file-kinds.
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const named = (type: string): string => `${'0'.repeat(64)}.${type}`;
 
@@ -78,6 +79,6 @@ it('Markdown syntax in a file name is shown literally in the note', async () => 
     expect(tagsAndLinksOf(text)).toMatchObject({ tags: [], links: [] });
     expect(attachmentsIn(text)).toEqual([named('pdf')]);
   });
-  await fc.assert(property, { numRuns: 500, seed: 1 });
+  await fc.assert(property, { numRuns: sampleSize(2_500), seed: 1 });
   expect(fileMarkdown(named('exe'), 'my_a\u202efdp.exe')).toBe(`[my_a fdp.exe](attachments/${named('exe')})`);
 });

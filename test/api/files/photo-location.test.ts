@@ -4,6 +4,7 @@ import { orientationOf } from '../../../src/api/files/photo-blocks.ts';
 import { withoutLocation } from '../../../src/api/files/photo-location.ts';
 import { png } from '../../support/members/images.ts';
 import { exif, hex, latitude, withBlock, withExif } from '../../support/members/photos.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const jpeg = hex('ffd8 ffe0 0004 0000 ffc0 0011 08 0003 0004 03 011100 021100 031100 ffda 0003 00 12ff00ffd034 ffd9');
 const webp = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64');
@@ -60,5 +61,5 @@ it('never throws on a corrupt photo', async () => {
     expect(withoutLocation(damaged).length).toBeLessThanOrEqual(damaged.length);
     expect(orientationOf(damaged)).toBeLessThanOrEqual(8);
   });
-  await fc.assert(property, { numRuns: 1_000, seed: 1 });
+  await fc.assert(property, { numRuns: sampleSize(5_000), seed: 1 });
 });

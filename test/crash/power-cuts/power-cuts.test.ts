@@ -94,8 +94,8 @@ async function fill(cluster: CheckedCluster, laptop: SimulatedLaptop): Promise<v
 }
 
 const three = ['Ana', 'Bo', 'Chen'];
-/** How many disk operations to crash at, each in a separate run, or `all`. */
-const crashes = process.env['DEATHS'] ?? sampleSize(6);
+/** How many disk operations to crash at, each in a separate run. */
+const crashes = sampleSize(10);
 const seed = oneSeed();
 
 describe.each(['power cut', 'kill'] as const)('a %s during a disk operation', (kind) => {
@@ -133,5 +133,5 @@ async function operationsToCrashAt(
   if (names.length > 1) expect(whole.snapshotsReceived).toBeGreaterThan(0);
   const all = Array.from({ length: whole.operations }, (_, at) => at);
   const random = seededRandom(seed);
-  return crashes === 'all' ? all : Array.from({ length: Number(crashes) }, () => Math.floor(random() * all.length));
+  return crashes >= all.length ? all : Array.from({ length: crashes }, () => Math.floor(random() * all.length));
 }

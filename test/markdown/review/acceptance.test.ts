@@ -11,6 +11,7 @@ import { Random } from '../../../src/simulation/shared/random.ts';
 import { Keyboard, freezeTime } from '../../renderer/editor/support/keyboard.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { comment, randomReport, applySplices, withThreads, wordsIn } from './support/reports.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -124,32 +125,35 @@ it.each([
 const emptyBlock = /^(?:- (?:\[ \] )?|1\. |#+ ) *$/;
 const emptyRow = /^\|[ |]+$/;
 
-it.each(seeds(20))('accepting a suggestion has the same result as typing it in the editor (seed %i)', (seed) => {
-  const random = new Random(seed);
-  const text = randomReport(random);
-  const words = wordsIn(text);
-  for (let turn = 0; turn < 15; turn += 1) {
-    const first = random.below(words.length);
-    const last = Math.min(words.length - 1, first + Math.floor(random.mostlySmall(0, 40)));
-    const from = words[first]!.from;
-    const to = words[last]!.to;
-    const after = random.pick(['', '', 'new words', '新词']);
-    const before = text.slice(from, to);
-    const marked = applySplices(
-      text,
-      threadSplices(from, before, '00000a', comment('a', writeRewording({ before, after }))),
-    );
-    const keys = new Keyboard(text, from, to).press(after === '' ? 'Backspace' : `Paste:"${after}"`);
-    const typed = keys.state.doc.toJSON();
-    const result = accepted(marked).split('\n');
-    if (typed.some((line) => emptyBlock.test(line) || emptyRow.test(line))) {
-      const hasText = (line: string): boolean => line !== '' && !emptyBlock.test(line) && !emptyRow.test(line);
-      expect(result.filter(hasText), marked).toEqual(typed.filter(hasText));
-      expect(
-        result.filter((line) => emptyBlock.test(line)),
-        marked,
-      ).toEqual([]);
-    } else expect(result, marked).toEqual(typed);
-    for (const row of result.filter((line) => line.includes('|'))) expect(row.split('|'), marked).toHaveLength(5);
-  }
-});
+it.each(seeds(sampleSize(100)))(
+  'accepting a suggestion has the same result as typing it in the editor (seed %i)',
+  (seed) => {
+    const random = new Random(seed);
+    const text = randomReport(random);
+    const words = wordsIn(text);
+    for (let turn = 0; turn < 15; turn += 1) {
+      const first = random.below(words.length);
+      const last = Math.min(words.length - 1, first + Math.floor(random.mostlySmall(0, 40)));
+      const from = words[first]!.from;
+      const to = words[last]!.to;
+      const after = random.pick(['', '', 'new words', '新词']);
+      const before = text.slice(from, to);
+      const marked = applySplices(
+        text,
+        threadSplices(from, before, '00000a', comment('a', writeRewording({ before, after }))),
+      );
+      const keys = new Keyboard(text, from, to).press(after === '' ? 'Backspace' : `Paste:"${after}"`);
+      const typed = keys.state.doc.toJSON();
+      const result = accepted(marked).split('\n');
+      if (typed.some((line) => emptyBlock.test(line) || emptyRow.test(line))) {
+        const hasText = (line: string): boolean => line !== '' && !emptyBlock.test(line) && !emptyRow.test(line);
+        expect(result.filter(hasText), marked).toEqual(typed.filter(hasText));
+        expect(
+          result.filter((line) => emptyBlock.test(line)),
+          marked,
+        ).toEqual([]);
+      } else expect(result, marked).toEqual(typed);
+      for (const row of result.filter((line) => line.includes('|'))) expect(row.split('|'), marked).toHaveLength(5);
+    }
+  },
+);

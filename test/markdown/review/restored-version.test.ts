@@ -7,6 +7,7 @@ import type { ClosedThread } from '../../../src/notes/types.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { comment, randomlyEdited, randomReport, applySplices, withThreads, wordsIn } from './support/reports.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const restored = (current: string, version: string, closed: ClosedThread[] = [], isComplete = true): string =>
   runToCompletion(restoredVersion(withThreads(current), withThreads(version), { closed, isComplete }));
@@ -59,17 +60,20 @@ it('without closed-thread records, a restored passage gets the threads it had in
   expect(restored(vote, `${vote}\n\n${onRoof}`, [], false)).toBe(withThreads(`${vote}\n\n${onRoof}`));
 });
 
-it.each(seeds(60))('the text is restored exactly, and an unchanged line keeps its thread (seed %i)', (seed) => {
-  const random = new Random(seed);
-  const version = randomReport(random);
-  const edited = randomlyEdited(random, version);
-  const word = random.pick(wordsIn(edited));
-  const current = applySplices(edited, [{ ...word, insert: `«${edited.slice(word.from, word.to)}»` }]);
-  const result = restored(current, version);
-  const line = withThreads(current.split('\n').find((each) => each.includes('«'))!);
-  expect(withoutCriticMarks(result)).toBe(version);
-  if (version.split('\n').includes(withoutCriticMarks(line))) expect(result).toContain(line);
-});
+it.each(seeds(sampleSize(300)))(
+  'the text is restored exactly, and an unchanged line keeps its thread (seed %i)',
+  (seed) => {
+    const random = new Random(seed);
+    const version = randomReport(random);
+    const edited = randomlyEdited(random, version);
+    const word = random.pick(wordsIn(edited));
+    const current = applySplices(edited, [{ ...word, insert: `«${edited.slice(word.from, word.to)}»` }]);
+    const result = restored(current, version);
+    const line = withThreads(current.split('\n').find((each) => each.includes('«'))!);
+    expect(withoutCriticMarks(result)).toBe(version);
+    if (version.split('\n').includes(withoutCriticMarks(line))) expect(result).toContain(line);
+  },
+);
 
 it('keeping many threads does not go through the changes once for each of them', () => {
   const walks = vi.spyOn(ChangeSet.prototype, 'iterChangedRanges');

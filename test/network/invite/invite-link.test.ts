@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { encodeInviteLink, InviteLinkError, parseInviteLink } from '../../../src/network/invite/invite-link.ts';
 import type { Invitation } from '../../../src/network/types.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const newPeer = async () => asMemberId(peerIdFromPrivateKey(await generateKeyPair('Ed25519')).toString());
 const ana = await newPeer();
@@ -155,6 +156,6 @@ test('arbitrary pasted text either parses as an invitation or fails with a known
     fc.property(anything, (pasted) => {
       expect(problemOf(pasted)).toMatch(/^(?:none|not-an-invite|cut-off|damaged|newer)$/);
     }),
-    { numRuns: 500 },
+    { numRuns: sampleSize(2_500) },
   );
 });

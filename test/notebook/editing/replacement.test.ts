@@ -5,6 +5,7 @@ import { splicesBetween } from '../../../src/notebook/editing/replacement.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { withoutCriticMarks, writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { diffText } from '../../../src/text/text-diff.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const comment = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
@@ -26,7 +27,7 @@ it.each(Object.entries({ replacement, diffText, changeBetweenTexts }))(
           expect(withoutCriticMarks(piece.toString())).not.toMatch(/[{}]/);
       });
     });
-    await fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: sampleSize(5_000) });
   },
 );
 

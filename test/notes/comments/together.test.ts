@@ -15,6 +15,7 @@ import { Office } from '../../sync/routing/support/office.ts';
 import type { TestLaptop } from '../../sync/routing/support/test-laptop.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { note } from '../support/commands.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -183,7 +184,7 @@ const start = [
   '周五早上出发，带上帐篷。',
 ].join('\n');
 
-const seeds = Array.from({ length: Number(process.env['RAFTPAD_RUNS'] ?? 12) }, (_, i) => i + 1);
+const seeds = Array.from({ length: sampleSize(25) }, (_, i) => i + 1);
 
 it.each(seeds)('under shifting partitions, no reply is lost and no mark becomes visible (seed %i)', (seed) => {
   const office = new Office({ seed, laptops: 3 + 2 * (seed % 2), text: start });

@@ -287,21 +287,25 @@ describe('words that another person deletes', () => {
     expect(writing.versions).toHaveLength(1);
   });
 
-  it.each(seeds(20))('all appear in some version, and a snapshot records who typed them (seed %i)', (seed) => {
-    const random = new Random(seed);
-    const writing = new Writing();
-    const letters: { letter: string; by: string }[] = [];
-    const cut: string[] = [];
-    for (let step = 0, code = 0x4e00; step < 200; step += 1) {
-      const by = random.pick(['ann', 'ann', 'bob', 'eve']);
-      const from = random.below(letters.length + 1);
-      const added = Array.from({ length: random.below(6) }, () => ({ letter: String.fromCharCode(code++), by }));
-      const deleted = letters.splice(from, random.pick([0, 0, 0, 1, 1, 8]), ...added);
-      cut.push(...deleted.filter((each) => each.by !== by).map(({ letter }) => letter));
-      writing.edit(by, { from, to: from + deleted.length, insert: added.map(({ letter }) => letter).join('') });
-      if (step % 20 === 0) expect(restoreState([snapshotOf(writing.machine)]).digest()).toBe(writing.machine.digest());
-    }
-    const kept = writing.versions.join('');
-    expect(cut.filter((letter) => !kept.includes(letter))).toEqual([]);
-  });
+  it.each(seeds(sampleSize(100)))(
+    'all appear in some version, and a snapshot records who typed them (seed %i)',
+    (seed) => {
+      const random = new Random(seed);
+      const writing = new Writing();
+      const letters: { letter: string; by: string }[] = [];
+      const cut: string[] = [];
+      for (let step = 0, code = 0x4e00; step < 200; step += 1) {
+        const by = random.pick(['ann', 'ann', 'bob', 'eve']);
+        const from = random.below(letters.length + 1);
+        const added = Array.from({ length: random.below(6) }, () => ({ letter: String.fromCharCode(code++), by }));
+        const deleted = letters.splice(from, random.pick([0, 0, 0, 1, 1, 8]), ...added);
+        cut.push(...deleted.filter((each) => each.by !== by).map(({ letter }) => letter));
+        writing.edit(by, { from, to: from + deleted.length, insert: added.map(({ letter }) => letter).join('') });
+        if (step % 20 === 0)
+          expect(restoreState([snapshotOf(writing.machine)]).digest()).toBe(writing.machine.digest());
+      }
+      const kept = writing.versions.join('');
+      expect(cut.filter((letter) => !kept.includes(letter))).toEqual([]);
+    },
+  );
 });

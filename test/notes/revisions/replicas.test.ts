@@ -13,7 +13,7 @@ import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 import { sampleSize } from '../../support/thorough.ts';
 
-const seedCount = Number(process.env['RAFTPAD_RUNS'] ?? sampleSize(500));
+const seedCount = sampleSize(500);
 const commandsPerSeed = 60;
 const members = ['ann', 'ben', 'eve'];
 const imagesIn = (text: string): string[] => text.match(/attachments\/[0-9a-f]{64}\.png/g) ?? [];
@@ -45,7 +45,7 @@ it(
     for (const [what, count] of Object.entries(seen))
       expect(count, what).toBeGreaterThanOrEqual(Math.floor(chosen.length / 10));
   },
-  60_000 + 200 * seedCount,
+  180_000 + 200 * seedCount,
 );
 
 interface Entry extends ApplyContext {

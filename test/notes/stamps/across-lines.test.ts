@@ -4,6 +4,7 @@ import { refineAcrossLines } from '../../../src/notes/stamps/across-lines.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { Random } from '../support/random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const textOf = (text: string): Text => Text.of(text.split('\n'));
 
@@ -43,7 +44,7 @@ it.each(seeds(1))('a change refined across lines produces the same text as the l
   const random = new Random(seed);
   const words = (count: number): string =>
     Array.from({ length: random.below(count) }, () => random.pick(['a', 'to', ' ', ' ', '\n', '水', '😀'])).join('');
-  for (let run = 0; run < 2_000; run++) {
+  for (let run = 0; run < sampleSize(10_000); run++) {
     const parts = [words(12), words(12), words(12)];
     const before = textOf(parts.join(''));
     const after = textOf(parts.map((part) => (random.chance(0.8) ? part : '') + words(5)).join(''));

@@ -15,8 +15,8 @@ import { StampedLog } from '../support/stamped-log.ts';
 import { Laptop } from '../support/stamps.ts';
 import { sampleSize } from '../../support/thorough.ts';
 
-const count = Number(process.env['RAFTPAD_RUNS'] ?? sampleSize(25));
-const timeoutMs = 30_000 + 1_000 * count;
+const count = sampleSize(25);
+const timeoutMs = 180_000 + 1_000 * count;
 
 it('no word is lost or repeated if only its author changes a line', { timeout: timeoutMs }, () => {
   for (const seed of seeds(count))

@@ -4,6 +4,7 @@ import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { contextOf, drafts, toValidCommand, ids } from '../support/random-commands.ts';
 import { seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 describe('applying random commands', () => {
   it('never throws, and gives the same state and outcomes on two members', async () => {
@@ -26,7 +27,7 @@ describe('applying random commands', () => {
         expect(two.digest()).toBe(one.digest());
         for (const { note } of one.notes()) expect(/\p{Surrogate}|\r/u.test(one.note(note)!.text)).toBe(false);
       }),
-      { seed, numRuns: 300 },
+      { seed, numRuns: sampleSize(1_500) },
     );
     expect(edited).toBeGreaterThan(300);
   });

@@ -12,6 +12,7 @@ import { Machine, machineWithNote, note, noEffect, otherNote } from '../support/
 import { contextOf, drafts, toValidCommand, ids } from '../support/random-commands.ts';
 import { seeds } from '../support/random.ts';
 import { bytesOf, snapshotOf } from '../support/snapshots.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 /** Returns everything observable through a state's methods. */
 function everything(state: NotesState): unknown {
@@ -90,7 +91,7 @@ describe('a restored state', () => {
           expect(everything(restored)).toEqual(everything(original));
         },
       ),
-      { seed, numRuns: 500 },
+      { seed, numRuns: sampleSize(2_500) },
     );
     expect(editedAfter).toBeGreaterThan(300);
     expect(packedLateEdits).toBeGreaterThan(50);
@@ -235,7 +236,7 @@ describe('a snapshot', () => {
           }
         },
       ),
-      { seed: seeds(1)[0]!, numRuns: 2_000 },
+      { seed: seeds(1)[0]!, numRuns: sampleSize(5_000) },
     );
   });
 });
@@ -279,7 +280,7 @@ describe('the digest', () => {
         go(true);
         expect(state.digest()).toBe(restoreState(twin.capture().chunks()).digest());
       }),
-      { seed, numRuns: 300 },
+      { seed, numRuns: sampleSize(600) },
     );
   });
 

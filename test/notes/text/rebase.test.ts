@@ -5,6 +5,7 @@ import { joinEdits, RecentInsertions } from '../../../src/text/recent-insertions
 import { rebaseAll, rebaseOver } from '../../../src/notes/text/rebase.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { Random, seeds } from '../support/random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const task = Text.of(['- [ ] tents']);
 const edit = (changes: ChangeSpec, text = task, continues = false): Edit => ({
@@ -63,7 +64,7 @@ describe('two concurrent edits', () => {
 
   it.each(seeds(1))('give the same text in either order (RAFTPAD_SEED=%i)', (seed) => {
     const random = new Random(seed);
-    for (let run = 0; run < 5_000; run += 1) {
+    for (let run = 0; run < sampleSize(25_000); run += 1) {
       const text = Text.of(['abcdefgh'.slice(random.below(8))]);
       const own = [randomEdit(random, text.length)];
       while (random.chance(0.3)) own.push(randomEdit(random, own.at(-1)!.changes.newLength));

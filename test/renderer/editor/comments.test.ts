@@ -22,6 +22,7 @@ import {
 } from './support/commenting.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 const seed = fixedSeed(28);
@@ -105,7 +106,7 @@ describe('A new comment', () => {
       expect(withoutCriticMarks(keys.state.doc.toString())).toBe(withoutCriticMarks(source));
       expect(keys.state.doc.toString()).not.toContain(time);
     });
-    await fc.assert(property, { seed, endOnFailure: true, numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 40) });
+    await fc.assert(property, { seed, endOnFailure: true, numRuns: sampleSize(200) });
   });
 
   it('can overlap another passage, and each thread is resolved independently', () => {

@@ -9,6 +9,7 @@ import { seededRandom, seeds } from '../../support/seeded-random.ts';
 import { copiedFrom, selecting } from './support/copied.ts';
 import { passages, phrases } from './support/everyday-text.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -44,7 +45,7 @@ const ways = {
 
 it('everyday text is shown and copied as it was typed or pasted', () => {
   const failures: string[] = [];
-  for (const seed of seeds(Number(process.env['RAFTPAD_RUNS'] ?? 400))) {
+  for (const seed of seeds(sampleSize(1_000))) {
     const random = seededRandom(seed);
     const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)]!;
     const phrase = (): string => pick(pick(Object.values(phrases)));

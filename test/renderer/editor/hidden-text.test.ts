@@ -1,4 +1,4 @@
-/** Edits random notes without a window. `test/desktop/editor/hidden-text.test.ts` runs a sample in one. RAFTPAD_RUNS is the number of notes. */
+/** Edits random notes without a window. `test/desktop/editor/hidden-text.test.ts` runs a sample in one. */
 import { isolateHistory } from '@codemirror/commands';
 import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
@@ -10,6 +10,7 @@ import { commands, FullKeyboard } from './support/every-command.ts';
 import type { EditorSnapshot } from './support/hidden-text-faults.ts';
 import { freezeTime } from './support/keyboard.ts';
 import { commonKeys, editAtRandom, type EditorUnderTest } from './support/random-editing.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -68,7 +69,7 @@ class HeadlessTestEditor implements EditorUnderTest {
 
 it('hidden text never changes unintentionally, IME input matches typing, and undo restores the text', async () => {
   const first = fixedSeed(1);
-  for (let seed = first; seed < first + Number(process.env['RAFTPAD_RUNS'] ?? 80); seed += 1)
+  for (let seed = first; seed < first + sampleSize(150); seed += 1)
     expect.soft(await editAtRandom(new HeadlessTestEditor(), seed, 15)).toBe(null);
 });
 

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 import { decorationsOf } from '../../markdown/support/seen-text.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const stateOf = (doc: string, cursor = 0): EditorState =>
   EditorState.create({ doc, selection: { anchor: cursor }, extensions: noteLanguage() });
@@ -126,7 +127,7 @@ it('random edits produce only valid decorations, and cached decorations match fr
         expect(RangeSet.eq([decorationsOf(state, known)], [decorationsOf(state)])).toBe(true);
       }
     }),
-    { numRuns: 500 },
+    { numRuns: sampleSize(2_500) },
   );
 });
 

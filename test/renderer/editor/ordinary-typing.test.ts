@@ -4,6 +4,7 @@ import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { seededRandom, seeds } from '../../support/seeded-random.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -32,7 +33,7 @@ const visibleOf = (text: string): VisibleText => new VisibleText(ParsedNote.of(t
 
 it('typing an ordinary string adds exactly that string to the visible text', () => {
   const failures: string[] = [];
-  for (const seed of seeds(Number(process.env['RAFTPAD_RUNS'] ?? 1_000))) {
+  for (const seed of seeds(sampleSize(1_500))) {
     const random = seededRandom(seed);
     const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)]!;
     const parts = pick(notes).split('‸');

@@ -3,9 +3,10 @@ import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/ht
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const firstSeed = fixedSeed(1);
-const runs = Number(process.env['RAFTPAD_RUNS'] ?? 300);
+const runs = sampleSize(1_500);
 
 const awkward =
   String.raw`* ** _ __ ~~ == %% $ $$ \ | # - + > [ ] [[ ]] ( ) ! < & &amp; <b> <br> ^ 1. --- [x] : " 好。 {>>`

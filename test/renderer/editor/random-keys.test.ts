@@ -6,7 +6,7 @@
  * The typed text contains no characters that Markdown could treat as syntax. `isException` lists the positions that are
  * skipped.
  *
- * The seeds are fixed. RAFTPAD_SEED sets the first one, and RAFTPAD_RUNS how many to run.
+ * The seeds are fixed. RAFTPAD_SEED sets the first one.
  */
 import { isolateHistory } from '@codemirror/commands';
 import type { EditorState } from '@codemirror/state';
@@ -21,6 +21,7 @@ import type { TextRange } from '../../../src/notes/text/text-range.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { appendix, RandomNoteGenerator } from './support/random-note-generator.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -33,7 +34,7 @@ const clipboards = ['word', 'a\nb', '**b** c '];
 
 it('a keystroke changes the visible text only at the cursor, exposes no marks, and is reverted by one undo', () => {
   const first = fixedSeed(1);
-  for (let seed = first; seed < first + Number(process.env['RAFTPAD_RUNS'] ?? 200); seed += 1) {
+  for (let seed = first; seed < first + sampleSize(500); seed += 1) {
     const random = seededRandom(seed);
     const notes = new RandomNoteGenerator(random);
     const keyboard = new Keyboard(notes.note());

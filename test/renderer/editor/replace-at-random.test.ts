@@ -7,6 +7,7 @@ import type { Splice } from '../../../src/notes/text/splices.ts';
 import { seededRandom, seeds } from '../../support/seeded-random.ts';
 import { freezeTime, Keyboard } from './support/keyboard.ts';
 import { RandomNoteGenerator } from './support/random-note-generator.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -134,7 +135,7 @@ it.for(wordPlaces)('deletes a word, or puts a pipe in it, as typing does in %j',
     for (const replace of ['', 'b|c', '|']) expectSameAsTyping(place.replaceAll('X', word), 'tea', replace);
 });
 
-it.for(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 200)))('replaces as typing does, with seed %i', (seed) => {
+it.for(seeds(sampleSize(350)))('replaces as typing does, with seed %i', (seed) => {
   const notes = new RandomNoteGenerator(seededRandom(seed));
   const text = `${longBlock(notes)}\n\n${notes.note()}`;
   expectSameAsTyping(text, notes.pick(patterns), notes.pick(inserts));

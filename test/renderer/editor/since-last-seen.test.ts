@@ -7,6 +7,7 @@ import { Random } from '../../../src/simulation/shared/random.ts';
 import { randomlyEdited, randomReport, withThreads } from '../../markdown/review/support/reports.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -63,12 +64,15 @@ it.each([
   expect(restoredText(seen.replace(/[«»]/g, ''), withThreads(present))).toBe(withThreads(seen));
 });
 
-it.each(seeds(40))('restoring everything, in any order, gives the earlier text exactly (seed %i)', (seed) => {
-  const random = new Random(seed);
-  const seen = randomReport(random);
-  const present = random.chance(0.1) ? randomReport(random) : randomlyEdited(random, seen);
-  expect(restoredText(seen, present, random)).toBe(seen);
-});
+it.each(seeds(sampleSize(100)))(
+  'restoring everything, in any order, gives the earlier text exactly (seed %i)',
+  (seed) => {
+    const random = new Random(seed);
+    const seen = randomReport(random);
+    const present = random.chance(0.1) ? randomReport(random) : randomlyEdited(random, seen);
+    expect(restoredText(seen, present, random)).toBe(seen);
+  },
+);
 
 it('Restore replaces a single passage, and refuses if it has changed since it was shown', () => {
   const { changes, apply, differences } = visit('We lost 950 books. We open at 9.', 'We lost 905 books. We open at 8.');
@@ -114,7 +118,7 @@ it('commenting on a change leaves it restorable, and pasting a deleted line back
   expect(changes.texts.seen).toBe(`${line}We lost 950 books.`);
 });
 
-it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 100)))(
+it.each(seeds(sampleSize(250)))(
   'after random typing, undo and Restore, no number that nobody wrote is offered (seed %i)',
   (seed) => {
     const random = new Random(seed);

@@ -8,6 +8,7 @@ import { setSuggesting } from '../../../renderer/editor/suggesting/mode-commands
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { LiveReview, useVirtualTime, wordingsIn, type Writer } from './support/live-review.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 useVirtualTime();
 
@@ -168,7 +169,7 @@ async function play(
   await review.wait(5_000);
 }
 
-const runs = seeds(Number(process.env['RAFTPAD_RUNS'] ?? 40));
+const runs = seeds(sampleSize(100));
 
 it.each(runs)('no word is invented, cut, repeated or lost (seed %i)', async (seed) => {
   const random = new Random(seed);

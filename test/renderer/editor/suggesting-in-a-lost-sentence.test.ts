@@ -11,6 +11,7 @@ import { diffText } from '../../../src/text/text-diff.ts';
 import { committed, editBy, merge } from '../../merge/apart.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { LiveReview, useVirtualTime, type Writer } from './support/live-review.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 useVirtualTime();
 
@@ -98,7 +99,7 @@ async function apart(random: Random, note: string, log: string[]): Promise<strin
   return merge(versionOf('Ana', anas.note.text), versionOf('Mia', hers.note.text)).note.text.toString();
 }
 
-const runs = seeds(Number(process.env['RAFTPAD_RUNS'] ?? 60));
+const runs = seeds(sampleSize(150));
 
 it.each(runs)('no accepted word lands in another sentence (seed %i)', async (seed) => {
   const random = new Random(seed);

@@ -14,6 +14,7 @@ import { seeds } from '../../support/seeded-random.ts';
 import { openCommentField, cardTexts, postComment, send, write } from './support/commenting.ts';
 import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { SuggestingEditor } from './support/suggesting.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 freezeTime();
 
@@ -68,18 +69,21 @@ it('adding a table column creates a single suggestion', () => {
   expect([acceptAll(keys.view).accepted, textOf(keys)]).toEqual([1, after]);
 });
 
-it.each(seeds(30))('the parts of a reworded report, accepted in any order, give the new wording (seed %i)', (seed) => {
-  const random = new Random(seed);
-  const report = randomReport(random);
-  const before = `Start\n\n${report}\n\nEnd`;
-  const after = `Begin\n\n${randomlyEdited(random, report)}\n\nEnd`;
-  const keys = reworded(before, after);
-  expect(withoutCriticMarks(textOf(keys))).toBe(before);
-  if (!after.includes(report)) expect(cardsOf(keys.state).length).toBeGreaterThan(1);
-  while (cardsOf(keys.state).length > 0)
-    expect(decideSuggestionByKey(keys.view, random.pick(cardsOf(keys.state)).key, 'accepted')).toBe(true);
-  expect(textOf(keys)).toBe(after);
-});
+it.each(seeds(sampleSize(150)))(
+  'the parts of a reworded report, accepted in any order, give the new wording (seed %i)',
+  (seed) => {
+    const random = new Random(seed);
+    const report = randomReport(random);
+    const before = `Start\n\n${report}\n\nEnd`;
+    const after = `Begin\n\n${randomlyEdited(random, report)}\n\nEnd`;
+    const keys = reworded(before, after);
+    expect(withoutCriticMarks(textOf(keys))).toBe(before);
+    if (!after.includes(report)) expect(cardsOf(keys.state).length).toBeGreaterThan(1);
+    while (cardsOf(keys.state).length > 0)
+      expect(decideSuggestionByKey(keys.view, random.pick(cardsOf(keys.state)).key, 'accepted')).toBe(true);
+    expect(textOf(keys)).toBe(after);
+  },
+);
 
 it('shortcuts step through the suggestions, and Accept all is a single step that skips outdated ones', () => {
   const keys = new Keyboard('- one\n- two\n- three');

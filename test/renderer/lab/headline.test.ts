@@ -14,13 +14,14 @@ import type { LabView, MemberView } from '../../../src/simulation/lab/view/view.
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { correctCore, lessonCores } from '../../simulation/lab/cores.ts';
 import { drawAction } from '../../simulation/lab/random-actions.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const { names } = en.lab;
 const cores = await lessonCores();
 const tasks = lessons
   .flatMap((lesson) => lesson.tasks.map((task, position) => ({ lesson, task, position })))
   .filter(({ task }) => task.begin?.bug === undefined);
-const runs = Number(process.env['NARRATED_RUNS'] ?? 150);
+const runs = sampleSize(750);
 
 /** A sentence and the screen around it. `a` and `b` are the first two laptops that it names. */
 class Reading {

@@ -11,9 +11,10 @@ import { correctCore } from '../../simulation/lab/cores.ts';
 import { drawAction } from '../../simulation/lab/random-actions.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import type { LabEvent, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const words = withTerms(en, raftTerms.en).lab;
-const runs = Number(process.env.NARRATED_RUNS ?? 1_000);
+const runs = sampleSize(1_500);
 const justBeforeMs = 1e-9;
 
 /** A short run that starts with rival candidates or with one leader, and then gets random faults. */

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import type { Client } from './local-document.ts';
 import { LocalDocument } from './local-document.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 async function opened(document: LocalDocument, clientId = 'me'): Promise<Client> {
   const client = document.connect(clientId);
@@ -226,7 +227,7 @@ describe('an open note', () => {
         expect(clients.map((client) => client.text)).toEqual([document.text.toString(), document.text.toString()]);
         expect((document.text.toString().match(/<.>/gu) ?? []).sort()).toEqual([...words].sort());
       }),
-      { numRuns: 150 },
+      { numRuns: sampleSize(750) },
     );
   });
 });

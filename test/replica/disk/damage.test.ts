@@ -15,18 +15,16 @@ import {
 } from '../../support/members/damaged-directory.ts';
 import { memoryFolder } from '../../support/memory-folder.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 /**
  * Starts a member with a damaged data directory. Each file is damaged in many ways, alone and in pairs. The member must
  * have all of its data, be repaired by the others, or state a reason and not start.
- *
- * CI tests a sample. RAFTPAD_DAMAGE=full tests every byte and range.
  */
-const isFull = process.env['RAFTPAD_DAMAGE'] === 'full';
 const seed = fixedSeed(20_261_122);
-const sampledFlips = 25;
-const sampledRanges = isFull ? 400 : 10;
-const sampledPairs = isFull ? 20_000 : 150;
+const sampledFlips = sampleSize(40);
+const sampledRanges = Math.min(400, sampleSize(15));
+const sampledPairs = Math.min(20_000, sampleSize(250));
 /** The preallocated tail of a log file is all zeros, and is not part of the log. */
 const roomAheadBytes = 64;
 
@@ -160,13 +158,10 @@ const refusals = [
   'DataDirectoryInUseError',
 ];
 
-/**
- * Returns the offsets to corrupt: the first and last bytes, and a sample in between. RAFTPAD_DAMAGE=full returns them
- * all.
- */
+/** Returns the offsets to corrupt: the first and last bytes, and a sample in between. */
 function positions(bytes: Buffer, random: () => number): number[] {
   const used = Math.min(bytes.length, usedBytes(bytes) + roomAheadBytes);
-  if (isFull) return Array.from({ length: used }, (_, at) => at);
+  if (sampledFlips >= used) return Array.from({ length: used }, (_, at) => at);
   const between = Array.from({ length: sampledFlips }, () => Math.floor(random() * used));
   return [...new Set([0, 8, 12, 20, 24, used - 65, used - 66, ...between])];
 }
@@ -187,7 +182,7 @@ function ranges(file: string, bytes: Buffer, random: () => number): Damage[] {
   const used = usedBytes(bytes);
   const sectors = Array.from({ length: Math.ceil(used / 512) }, (_, sector) => sector * 512);
   const some = Array.from({ length: sampledRanges }, () => Math.floor(random() * used));
-  const starts = [...new Set([0, ...(isFull ? sectors : sectors.slice(-2)), used - 1, ...some])];
+  const starts = [...new Set([0, ...sectors.slice(-sampleSize(10)), used - 1, ...some])];
   return starts.flatMap((from): Damage[] => {
     const length = [1, 16, 512, bytes.length][Math.floor(random() * 4)]!;
     const zeroed = Buffer.from(bytes).fill(0, from, Math.min(bytes.length, from + length));

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import * as fc from 'fast-check';
 import { isLinearizable } from '../../../src/simulation/clients/linearizability.ts';
 import type { Operation, RegisterAction } from '../../../src/simulation/clients/linearizability.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 const operation = (invokedAt: number, returnedAt: number, action: RegisterAction): Operation => {
   return { invokedAt, returnedAt, action };
@@ -96,7 +97,7 @@ describe('The history of a register', () => {
         });
         expect(isLinearizable(history)).toBe(isLinearizableByTryingAll(history, null));
       }),
-      { numRuns: 3000 },
+      { numRuns: sampleSize(15_000) },
     );
   });
 });

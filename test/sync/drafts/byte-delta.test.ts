@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { encodeDelta, applyDelta } from '../../../src/sync/drafts/byte-delta.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
-it.each(seeds(5))('a few changes to a large buffer produce a short delta (RAFTPAD_SEED=%i)', (seed) => {
+it.each(seeds(sampleSize(25)))('a few changes to a large buffer produce a short delta (RAFTPAD_SEED=%i)', (seed) => {
   const random = new Random(seed);
   const earlier = Uint8Array.from({ length: 10_000 }, () => random.below(256));
   const changed = [...earlier];

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { messageOf } from '../../../src/rpc/errors.ts';
 import { maxDuplicateRate, runDay } from './support/office-day.ts';
+import { sampleSize } from '../../support/thorough.ts';
 
 /** Fixed seeds, because the rate of duplicated words is noisy over so few days. The `drafts` fuzz target runs others. */
-const usualSeeds = Array.from({ length: 300 }, (_, i) => i + 1);
+const usualSeeds = Array.from({ length: sampleSize(500) }, (_, i) => i + 1);
 /** With the extra seed, a merge sees lines in two different orders while a keystroke is in flight to the log. */
 const seeds = [...usualSeeds, 1_309];
 

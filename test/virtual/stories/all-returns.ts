@@ -16,13 +16,18 @@ export interface JudgedReconnection {
   readonly verdict: Verdict;
 }
 
-/** Plays a story with both people in each role, in each of the chosen orders. */
-export async function playReconnections(story: Story, seed: number, chosen = orders): Promise<JudgedReconnection[]> {
+/** Plays a story in each of the chosen orders, and then with the two people's roles swapped. */
+export async function playReconnections(
+  story: Story,
+  seed: number,
+  chosen = orders,
+  whenSwapped = chosen,
+): Promise<JudgedReconnection[]> {
   const returns: JudgedReconnection[] = [];
   for (const bosSide of ['b', 'a'] as const) {
     const cast = bosSide === 'b' ? story : { ...story, a: story.b, b: story.a };
     const calm = await playStory(cast, defaultOrder, seed);
-    for (const order of chosen) {
+    for (const order of bosSide === 'b' ? chosen : whenSwapped) {
       const ending = order === defaultOrder ? calm : await playStory(cast, order, seed);
       returns.push({ order, bosSide, ending, verdict: judge(cast, order, ending, calm) });
     }

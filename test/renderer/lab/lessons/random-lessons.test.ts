@@ -15,7 +15,7 @@ import type { LabView } from '../../../../src/simulation/lab/view/view.ts';
 import { sampleSize } from '../../../support/thorough.ts';
 
 const cores = await lessonCores();
-const runs = Number(process.env['LESSON_RUNS'] ?? sampleSize(4));
+const runs = sampleSize(4);
 const allClaims: Readonly<Record<string, Readonly<Record<string, (screen: Screen) => boolean>>>> = claims;
 
 /** Plays a lesson, and compares each new tick and answer with the screen. */

@@ -4,6 +4,7 @@ import { groupNotes, updateNoteList, withLine, type ListChange } from '../../../
 import { SortedNotes } from '../../../../renderer/state/notes/sorted-notes.ts';
 import { inListOrder } from '../../../../src/api/notes/note-order.ts';
 import type { NoteLine } from '../../../../src/api/contract.ts';
+import { sampleSize } from '../../../support/thorough.ts';
 
 const midnightMs = new Date(2026, 2, 14).getTime();
 
@@ -89,6 +90,6 @@ it('the list and its groups always match a full re-sort', async () => {
         expect(groups).toEqual(groupNotes(expected, midnightMs));
       }
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(750) },
   );
 });

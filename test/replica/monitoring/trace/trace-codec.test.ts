@@ -4,6 +4,7 @@ import type { TracedState } from '../../../../src/api/cluster/trace.ts';
 import type { RecordedEvent } from '../../../../src/replica/monitoring/trace/recorded-event.ts';
 import { decodeTraceAnswer, encodeTraceAnswer } from '../../../../src/replica/monitoring/trace/trace-codec.ts';
 import { DecodeError } from '../../../../src/wire/checks.ts';
+import { sampleSize } from '../../../support/thorough.ts';
 
 const ana = '12D3KooWAna';
 const bo = '12D3KooWBo';
@@ -59,7 +60,7 @@ describe('encoded trace events', () => {
           expect(error).toBeInstanceOf(DecodeError);
         }
       }),
-      { numRuns: 2_000 },
+      { numRuns: sampleSize(10_000) },
     );
   });
 });

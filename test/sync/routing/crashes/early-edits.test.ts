@@ -5,6 +5,7 @@ import { seeds } from '../../../support/seeded-random.ts';
 import { note } from '../../../notes/support/commands.ts';
 import { Office } from '../support/office.ts';
 import { playCrashes } from './crash-run.ts';
+import { sampleSize } from '../../../support/thorough.ts';
 
 function atRest() {
   const office = new Office({ laptops: 3, text: 'Tents' });
@@ -105,6 +106,6 @@ describe("After an edit reaches the log but is lost from its author's outbox", (
 });
 
 it('A crash at any step neither loses an acknowledged word nor turns it into recovered text', () => {
-  const outcomes = seeds(300).map((seed) => ({ seed, ...playCrashes(seed) }));
+  const outcomes = seeds(sampleSize(500)).map((seed) => ({ seed, ...playCrashes(seed) }));
   expect(outcomes.filter(({ lost, found }) => lost.length + found.length > 0)).toEqual([]);
 });
