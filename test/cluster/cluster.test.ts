@@ -1,21 +1,20 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { Laptops, leaderOf, type MemberProcess } from '../support/members/harness.ts';
+import { VirtualLaptops } from '../support/members/virtual-laptops.ts';
 import { appendText, readText } from '../support/members/notes.ts';
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 it('a single member keeps its notes and registers after a crash', async () => {
-  const [ana] = await laptops.cluster('Ana');
+  const [ana] = await realLaptops.cluster('Ana');
   const { note } = await ana!.call('notes.create', { title: 'Field trip' });
   await appendText(ana!, note, 'Check the tents.');
   await ana!.call('registers.set', { name: 'x', value: 'aGk=' });
   await ana!.end('SIGKILL');
 
-  const again = await laptops.startIn(ana!.dataDirectory, { name: 'Ignored' });
+  const again = await realLaptops.startIn(ana!.dataDirectory, { name: 'Ignored' });
   expect(again.status.self.member).toBe(ana!.status.self.member);
   expect(again.status.self.name).toBe('Ana');
   expect(again.status.cluster?.name).toBe('Field team');
@@ -28,19 +27,19 @@ it('a single member keeps its notes and registers after a crash', async () => {
 });
 
 it('a member that is renamed while it creates a cluster keeps its new name and the cluster', async () => {
-  const ana = await laptops.start({ name: 'Ana' });
+  const ana = await realLaptops.start({ name: 'Ana' });
   await Promise.all([
     ana.call('create', { clusterName: 'Field team' }),
     ...['A', 'B', 'C', 'D'].map((name) => ana.call('setName', { name })),
   ]);
   await ana.end('SIGTERM');
-  const again = await laptops.restart(ana);
+  const again = await realLaptops.restart(ana);
   expect(again.status.cluster?.name).toBe('Field team');
   expect(again.status.self.name).toBe('D');
 });
 
 it('calls that need a cluster, and unknown calls, fail with an error code', async () => {
-  const ana = await laptops.start({ name: 'Ana' });
+  const ana = await realLaptops.start({ name: 'Ana' });
   await expect(ana.call('notes.create', { title: 'x' })).rejects.toMatchObject({ code: 'not-a-member' });
   await expect(ana.call('leave', {})).rejects.toMatchObject({ code: 'not-a-member' });
   await expect(ana.client.request('formatDisk', {})).rejects.toMatchObject({ code: 'unknown-method' });
@@ -58,7 +57,7 @@ it("every member shows everyone's text", async () => {
 });
 
 it('the others can write after the leader crashes, and it catches up when it returns', async () => {
-  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
+  const members = await realLaptops.cluster('Ana', 'Bo', 'Chen');
   const leader = await leaderOf(members);
   const others = members.filter((member) => member !== leader);
   const { note } = await leader.call('notes.create', { title: 'Field trip' });
@@ -66,16 +65,16 @@ it('the others can write after the leader crashes, and it catches up when it ret
   await others[0]!.call('registers.set', { name: 'x', value: 'aGk=' });
   await appendText(others[1]!, note, 'Written without the leader.');
 
-  const back = await laptops.restart(leader);
+  const back = await realLaptops.restart(leader);
   expect(await readText(back, note)).toBe('Written without the leader.');
 });
 
 it('the notes and members are the same after all members were restarted', async () => {
-  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
+  const members = await realLaptops.cluster('Ana', 'Bo', 'Chen');
   const { note } = await members[1]!.call('notes.create', { title: 'Field trip' });
   await appendText(members[2]!, note, 'Kept.');
   await Promise.all(members.map((member) => member.end('SIGTERM')));
-  const back = await Promise.all(members.map((member) => laptops.restart(member)));
+  const back = await Promise.all(members.map((member) => realLaptops.restart(member)));
   for (const member of back) {
     expect(await readText(member, note)).toBe('Kept.');
     expect(member.status.cluster?.members).toHaveLength(3);

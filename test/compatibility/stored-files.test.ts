@@ -2,20 +2,32 @@
 import { existsSync } from 'node:fs';
 import { cp, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { SettingsStore } from '../../electron/settings.ts';
 import { decodeRecording } from '../../renderer/screens/raft/replay/recording-file.ts';
 import { addressOf, everyoneVotes, Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { VirtualLaptops } from '../support/members/virtual-laptops.ts';
 import { expectSameNotes, notesOf as titlesAndTexts, readText, writeNote } from '../support/members/notes.ts';
 import { contentOf, foundTextsOf, notesOf, registersOf } from './support/content.ts';
 import { copyFixture, readExpected, fixturePath, groupNames, startFromFixture } from './support/fixtures.ts';
 import { releaseNames } from './support/release-names.ts';
+import { isThorough } from '../support/thorough.ts';
 
 let laptops = new Laptops();
+// A member shows no time that is later than its own date.
+const virtualLaptops = new VirtualLaptops(Date.now());
 afterEach(async () => {
-  await laptops.close();
+  await Promise.all([laptops.close(), virtualLaptops.close()]);
   laptops = new Laptops();
 });
+
+/** A laptop without a group. It restores the backups of all releases. */
+const newLaptops = new Laptops();
+let newcomer: MemberProcess;
+beforeAll(async () => {
+  newcomer = await newLaptops.start({ name: 'New' });
+});
+afterAll(() => newLaptops.close());
 
 describe.each(releaseNames)('Files from release %s', (release) => {
   const expected = readExpected(release);
@@ -36,18 +48,18 @@ describe.each(releaseNames)('Files from release %s', (release) => {
   it('a backup can be inspected, restored and imported', async () => {
     const { description, notes, registers } = expected.backup;
     const path = fixturePath(release, 'backup.raftpad');
-    const member = await laptops.start({ name: 'New' });
-    expect(await member.call('backup.inspect', { path })).toMatchObject(description);
-    await member.call('backup.restore', { path });
-    expect(await notesOf(member)).toMatchObject(notes);
-    expect(await registersOf(member)).toEqual(registers);
-    const { images } = await member.call('images.list', {});
+    onTestFinished(async () => void (await newcomer.call('leave', {})));
+    expect(await newcomer.call('backup.inspect', { path })).toMatchObject(description);
+    await newcomer.call('backup.restore', { path });
+    expect(await notesOf(newcomer)).toMatchObject(notes);
+    expect(await registersOf(newcomer)).toEqual(registers);
+    const { images } = await newcomer.call('images.list', {});
     expect(images).toMatchObject(expected.alone.images?.map(() => ({ here: true })) ?? []);
 
-    await member.call('leave', {});
-    await member.call('create', { clusterName: 'Other' });
-    await member.call('backup.import', { path });
-    expect(await notesOf(member)).toMatchObject(notes.map(({ title, text }) => ({ title, text })));
+    await newcomer.call('leave', {});
+    await newcomer.call('create', { clusterName: 'Other' });
+    await newcomer.call('backup.import', { path });
+    expect(await notesOf(newcomer)).toMatchObject(notes.map(({ title, text }) => ({ title, text })));
   });
 
   it('the saved settings are applied', async () => {
@@ -89,6 +101,18 @@ describe('A group of three', () => {
     await Promise.all([meet(bo!, ana!), meet(chen!, ana!), meet(chen!, bo!)]);
     return [ana!, bo!, chen!];
   }
+
+  /** Like `startGroup`, but with virtual members. */
+  async function startVirtualGroup(release: string): Promise<[MemberProcess, MemberProcess, MemberProcess]> {
+    virtualLaptops.arrange();
+    const members: MemberProcess[] = [];
+    for (const name of groupNames) members.push(await virtualLaptops.startOnCopy(fixturePath(release, name), { name }));
+    const expected = readExpected(release);
+    expect(await Promise.all(members.map(contentOf))).toMatchObject(groupNames.map((name) => expected[name]));
+    virtualLaptops.arrange(groupNames);
+    return members as [MemberProcess, MemberProcess, MemberProcess];
+  }
+
   /** Ana and Chen have drafts of the meeting note, which already contains a conflict from an earlier merge. */
   const withDrafts = {
     'On the train': 'Only a draft.',
@@ -101,7 +125,8 @@ describe('A group of three', () => {
   it.each(releaseNames.filter((release) => release !== '0.1'))(
     'from %s resumes without intervention',
     async (release) => {
-      const group = await startGroup(release);
+      const isReal = isThorough || release === releaseNames.at(-1);
+      const group = await (isReal ? startGroup(release) : startVirtualGroup(release));
       await everyoneVotes(group);
       for (const each of group)
         await each.until('the level has risen, and nothing waits', ({ cluster, waitingEdits }) => {
@@ -120,11 +145,11 @@ describe('A group of three', () => {
   );
 
   it('from 0.5 can resolve a merge warning that the release stored', async () => {
-    const [ana, bo] = await startGroup('0.5');
+    const [ana, bo] = await startVirtualGroup('0.5');
     const { note, doubt, sides } = readExpected('0.5').bo.doubts!.doubts.find(({ title }) => title === 'Hut')!;
     await bo.call('doubts.settle', { note, doubt, take: sides[0].by?.name === 'Chen' ? 0 : 1 });
-    await expect.poll(() => readText(ana, note)).toBe('The hut costs 95.');
-    await expect.poll(() => ana.call('doubts.list', { note })).toMatchObject({ total: 0 });
+    await virtualLaptops.poll(() => readText(ana, note)).toBe('The hut costs 95.');
+    await virtualLaptops.poll(() => ana.call('doubts.list', { note })).toMatchObject({ total: 0 });
   });
 
   it('from 0.1 can be recovered on one laptop, and the others keep exactly the text that this laptop lacks', async () => {

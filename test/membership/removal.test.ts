@@ -1,9 +1,8 @@
-import { stat } from 'node:fs/promises';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
 import type { MembershipStatus } from '../../src/network/types.ts';
 import { asLogIndex } from '../../src/raft/types.ts';
+import { filesOf } from '../support/members/data-files.ts';
 import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/members/harness.ts';
 import { helloIntervalMs, HostileMember } from '../support/members/hostile-member.ts';
 import { appendText, notesOf, readText, writeNote } from '../support/members/notes.ts';
@@ -77,17 +76,17 @@ it('a member can remove the leader', async () => {
 });
 
 it('a removed laptop keeps the text of its pending edits', async () => {
-  const [ana, bo, chen] = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
+  const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   const note = await writeNote(ana, 'Camp', 'shared; ');
   await notesOf(chen);
   await ana.end('SIGKILL');
   await bo.end('SIGKILL');
   await chen.call('notes.edit', { note, splices: [{ from: 8, to: 8, insert: 'never sent' }] });
   await chen.end('SIGKILL');
-  const others = [await realLaptops.restart(ana), await realLaptops.restart(bo)];
+  const others = [await laptops.restart(ana), await laptops.restart(bo)];
   await leaderOf(others);
   await others[0]!.call('remove', { members: [idOf(chen)] });
-  const removed = await realLaptops.restart(chen);
+  const removed = await laptops.restart(chen);
   await removed.until(
     'it is removed and shows the text',
     ({ phase, foundTexts }) => phase.type === 'removed' && foundTexts === 1,
@@ -140,11 +139,11 @@ it('a single member cannot convince others that they were removed', async () => 
 });
 
 it('a member that leaves keeps its files, and can join again', async () => {
-  const members = await realLaptops.cluster('Ana', 'Bo', 'Chen');
+  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
   const [ana, bo] = members as [MemberProcess, MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Field trip' });
   const { keptIn } = await ana.call('leave', {});
-  expect((await stat(join(keptIn, 'log'))).isDirectory()).toBe(true);
+  expect(await filesOf(ana).list(`${keptIn}/log`)).toContain('00000001.log');
   await ana.until('it is alone', ({ phase }) => phase.type === 'alone');
   await bo.until('two are left', ({ cluster }) => cluster?.members.length === 2);
   await joinAt(bo, ana);

@@ -3,11 +3,14 @@ import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { CopyLine, CopyState } from '../../../src/api/notes/copies.ts';
+import { namesIn } from '../../support/members/data-files.ts';
 import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 import { localNotesOf, notesOf, writeNote } from '../../support/members/notes.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 /** Returns the title, text and pending text of each note in the newest copy. */
 async function copiedNotes(member: MemberProcess): Promise<[string, string, string][]> {
@@ -29,7 +32,11 @@ async function lastCopy(member: MemberProcess): Promise<CopyState> {
 
 /** Chen leads Ana and Bo, and loses the connection with an edit in its log. Meanwhile Ana removes Chen. */
 async function removedWithWaitingEdit(): Promise<MemberProcess> {
-  const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
+  const [ana, bo, chen] = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as [
+    MemberProcess,
+    MemberProcess,
+    MemberProcess,
+  ];
   await writeNote(ana, 'Last', 'as it was');
   const note = await writeNote(ana, 'Camp', 'shared; ');
   await ana.call('handOver', { to: idOf(chen) });
@@ -43,10 +50,10 @@ async function removedWithWaitingEdit(): Promise<MemberProcess> {
     ({ cluster }) => cluster?.leader === null || (cluster?.lastIndex ?? 0) > (cluster?.commitIndex ?? 0),
   );
   await chen.end('SIGKILL');
-  const others = [await laptops.restart(ana), await laptops.restart(bo)];
+  const others = [await realLaptops.restart(ana), await realLaptops.restart(bo)];
   await leaderOf(others);
   await others[0]!.call('remove', { members: [idOf(chen)] });
-  const removed = await laptops.restart(chen);
+  const removed = await realLaptops.restart(chen);
   await removed.until('it is told', ({ phase, foundTexts }) => phase.type === 'removed' && foundTexts === 1);
   return removed;
 }
@@ -72,7 +79,7 @@ describe('A laptop that was removed', () => {
     expect(await copiedNotes(chen)).toEqual(expected);
 
     const { copy } = state;
-    const folder = await laptops.folder();
+    const folder = await realLaptops.folder();
     const path = join(folder, 'camp.raftpad');
     expect(await chen.call('backup.save', { path, copy })).toMatchObject({ notes: 2, waiting: 1 });
     expect((await chen.call('backup.inspect', { path })).missing).toBeNull();
@@ -88,7 +95,7 @@ describe('A laptop that was removed', () => {
     for (const each of [second!.copy, copy]) await chen.call('copies.delete', { copy: each });
     expect(await chen.call('copies.list', {})).toEqual({ copies: [] });
     expect(await readdir(join(chen.dataDirectory, 'left'))).toEqual([]);
-    const dana = await laptops.start({ name: 'Dana' });
+    const dana = await realLaptops.start({ name: 'Dana' });
     await dana.call('backup.restore', { path });
     expect(await notesOf(dana)).toEqual([
       ['Camp', 'shared; '],
@@ -97,7 +104,7 @@ describe('A laptop that was removed', () => {
   });
 
   it('still shows its archived copy after its request to rejoin is refused', async () => {
-    const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+    const [ana, bo] = (await realLaptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     await ana.call('remove', { members: [idOf(bo)] });
     const { phase } = await bo.until('it is told', (status) => status.phase.type === 'removed');
     // Ask immediately, while Ana is still closing the connection.
@@ -135,18 +142,18 @@ describe('A laptop that left voluntarily', () => {
     const [later, earlier] = copies as [CopyLine, CopyLine];
     expect(await bo.call('copies.delete', { copy: earlier.copy })).toEqual({ remainsIn: null });
     expect((await bo.call('copies.list', {})).copies).toEqual([later]);
-    expect(await readdir(join(bo.dataDirectory, 'left'))).toEqual([later.copy]);
+    expect(await namesIn(bo, 'left')).toEqual([later.copy]);
     expect((await lastCopy(bo)).notes).toHaveLength(2);
     expect(await notesOf(bo)).toHaveLength(2);
     await expect(bo.call('copies.delete', { copy: '../log' })).rejects.toMatchObject({ code: 'invalid-request' });
     await expect(bo.call('copies.delete', { copy: earlier.copy })).rejects.toMatchObject({ code: 'unknown-copy' });
     await bo.end('SIGKILL');
-    await bo.start();
-    expect((await bo.call('copies.list', {})).copies).toEqual([later]);
+    const again = await laptops.restart(bo);
+    expect((await again.call('copies.list', {})).copies).toEqual([later]);
   });
 
   it.each(['member.json', 'left'])('has a complete archived copy even if it crashes after writing %s', async (come) => {
-    const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+    const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
     await writeNote(ana, 'Camp', 'tents');
     const watcher = watch(ana.dataDirectory);
     const seen = new Promise<void>((resolve) => {
@@ -168,7 +175,7 @@ describe('A laptop that left voluntarily', () => {
 
 describe('An archived copy', () => {
   it('with a damaged file shows the readable notes, and says that parts are missing', async () => {
-    const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+    const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
     await writeNote(ana, 'Camp', 'tents');
     await writeNote(ana, 'Last', ...Array.from({ length: 20 }, (_, n) => `${n} `));
     const whole = await localNotesOf(ana);
@@ -189,7 +196,7 @@ describe('An archived copy', () => {
   });
 
   it('without its files reports an error, and works again when a person restores them', async () => {
-    const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+    const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
     await writeNote(ana, 'Camp', 'tents');
     const { keptIn } = await ana.call('leave', {});
     await rename(keptIn, `${keptIn}-elsewhere`);

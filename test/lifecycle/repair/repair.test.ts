@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
+import { changeDataFile, filesOf, namesIn, pathIn, readDataFile } from '../../support/members/data-files.ts';
 import {
   addressOf,
   everyoneVotes,
@@ -10,19 +10,15 @@ import {
   leaderOf,
   type MemberProcess,
 } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 /** Resolves when the member votes and shows notes again. */
 async function repaired(member: MemberProcess): Promise<void> {
   await member.until('it is repaired', ({ phase }) => phase.type === 'member');
-}
-
-/** Changes a file in the data directory of a stopped member. */
-function damage(member: MemberProcess, file: string, change: (bytes: Buffer) => Buffer): void {
-  const path = join(member.dataDirectory, file);
-  writeFileSync(path, change(readFileSync(path)));
 }
 
 /** Returns the position of the last written byte. */
@@ -53,22 +49,22 @@ async function titlesOn(member: MemberProcess): Promise<string[]> {
 }
 
 describe('A member whose log is damaged', () => {
-  const damages: readonly [what: string, file: string, change: (bytes: Buffer) => Buffer][] = [
-    ['in the middle', segment, flip((bytes) => Math.floor(lastByte(bytes) / 2))],
-    ['in the last record', segment, lastWritten],
-    ['by truncation', segment, (bytes) => bytes.subarray(0, Math.floor(lastByte(bytes) * 0.8))],
-    ['in its seal', 'log/seal', flip(() => 20)],
+  const damages: readonly [what: string, room: Laptops, file: string, change: (bytes: Buffer) => Buffer][] = [
+    ['in the middle', realLaptops, segment, flip((bytes) => Math.floor(lastByte(bytes) / 2))],
+    ['in the last record', laptops, segment, lastWritten],
+    ['by truncation', laptops, segment, (bytes) => bytes.subarray(0, Math.floor(lastByte(bytes) * 0.8))],
+    ['in its seal', laptops, 'log/seal', flip(() => 20)],
   ];
-  it.each(damages)('%s receives all data again from the other members', async (_what, file, change) => {
-    const members = await laptops.cluster('Ana', 'Bo', 'Chen');
+  it.each(damages)('%s receives all data again from the other members', async (_what, room, file, change) => {
+    const members = await room.cluster('Ana', 'Bo', 'Chen');
     const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
     const titles = await writeNotes(ana, 20);
     await titlesOn(chen);
     await chen.end('SIGTERM');
-    damage(chen, file, change);
+    await changeDataFile(chen, file, change);
     const whileAway = await ana.call('notes.create', { title: 'Written meanwhile' });
 
-    const back = await laptops.restart(chen);
+    const back = await room.restart(chen);
 
     expect(back.status.phase).toMatchObject({ type: 'repairing', clusterName: 'Field team', damage: { what: 'log' } });
     await expect(back.call('notes.list', {})).rejects.toMatchObject({ code: 'damaged' });
@@ -77,7 +73,7 @@ describe('A member whose log is damaged', () => {
     expect(await titlesOn(back)).toEqual([...titles, 'Written meanwhile'].sort());
     expect(await back.call('notes.read', { note: whileAway.note })).toMatchObject({ title: 'Written meanwhile' });
     await everyoneVotes([ana, bo, back]);
-    expect([basename(dirname(keptIn)), existsSync(keptIn)]).toEqual(['damaged', false]);
+    expect([basename(dirname(keptIn)), await filesOf(back).kindOf(keptIn)]).toEqual(['damaged', 'missing']);
 
     // Its acknowledgements count again: two of three members are a majority.
     const leader = await leaderOf([ana, bo, back]);
@@ -85,7 +81,7 @@ describe('A member whose log is damaged', () => {
     await gone.end('SIGKILL');
     await back.call('notes.create', { title: 'After the repair' });
     await back.end('SIGKILL');
-    const again = await laptops.restart(back);
+    const again = await room.restart(back);
     await again.until('it is a member as any', ({ phase }) => phase.type === 'member');
     expect(await titlesOn(again)).toContain('After the repair');
   });
@@ -101,7 +97,7 @@ it('is repaired even after a purge has replaced the logs', async () => {
   for (const member of members)
     await member.until('it has purged', ({ cluster }) => cluster!.firstIndex >= index && cluster!.purge === undefined);
   await chen.end('SIGTERM');
-  damage(chen, 'log/00000002.log', lastWritten);
+  await changeDataFile(chen, 'log/00000002.log', lastWritten);
 
   const back = await laptops.restart(chen);
 
@@ -119,16 +115,10 @@ describe('A member without its log', () => {
     ];
     const titles = await writeNotes(bo, 5);
     // The list of members is saved shortly after a change.
-    const record = join(ana.dataDirectory, 'member.json');
-    await vi.waitFor(
-      () => {
-        expect(JSON.parse(readFileSync(record, 'utf8'))).toMatchObject({ members: [{}, {}, {}] });
-      },
-      { timeout: 30_000 },
-    );
+    const record = async (): Promise<unknown> => JSON.parse(String(await readDataFile(ana, 'member.json')));
+    await laptops.poll(record).toMatchObject({ members: [{}, {}, {}] });
     await ana.end('SIGKILL');
-    rmSync(join(ana.dataDirectory, 'log'), { recursive: true });
-    rmSync(join(ana.dataDirectory, 'snapshots'), { recursive: true });
+    for (const folder of ['log', 'snapshots']) await filesOf(ana).removeTree(pathIn(ana, folder));
     const back = await laptops.restart(ana);
     expect(back.status.phase).toMatchObject({ type: 'repairing', damage: { what: 'log' } });
     await repaired(back);
@@ -152,10 +142,10 @@ describe('A member whose log depends on a damaged snapshot', () => {
     await everyoneVotes([ana, bo, chen]);
     expect(await titlesOn(chen)).toEqual([...titles].sort());
     await chen.end('SIGKILL');
-    const [snapshot] = readdirSync(join(chen.dataDirectory, 'snapshots'));
-    damage(
+    const [snapshot] = await namesIn(chen, 'snapshots');
+    await changeDataFile(
       chen,
-      join('snapshots', snapshot!),
+      `snapshots/${snapshot}`,
       flip((bytes) => Math.floor(bytes.length / 2)),
     );
 
@@ -183,7 +173,7 @@ describe('Pending edits on a member with a damaged log', () => {
     await chen.call('notes.edit', { note, splices: [{ from: 8, to: 8, insert: 'kept; ' }] });
     await chen.call('notes.edit', { note, splices: [{ from: 14, to: 14, insert: 'typed behind it' }] });
     await chen.end('SIGKILL');
-    damage(chen, segment, lastWritten);
+    await changeDataFile(chen, segment, lastWritten);
 
     const back = await laptops.restart(chen);
     expect(back.status.phase).toMatchObject({ type: 'repairing', step: { type: 'looking', known: ['Ana', 'Bo'] } });
@@ -207,7 +197,7 @@ describe('A repair', () => {
     ];
     const titles = await writeNotes(ana, 20);
     await chen.end('SIGKILL');
-    damage(chen, segment, lastWritten);
+    await changeDataFile(chen, segment, lastWritten);
     await ana.end('SIGKILL');
     await bo.end('SIGKILL');
     const looking = await laptops.restart(chen);
@@ -249,7 +239,7 @@ describe('A repair', () => {
     const keptIn: string[] = [];
     for (let times = 0; times < 2; times++) {
       await member.end('SIGTERM');
-      damage(member, segment, lastWritten);
+      await changeDataFile(member, segment, lastWritten);
       member = await laptops.restart(member);
       if (member.status.phase.type === 'repairing') keptIn.push(member.status.phase.keptIn);
       await repaired(member);
@@ -271,7 +261,7 @@ describe('A repair', () => {
     await ana.call('notes.create', { title: 'Acknowledged by two' });
     await ana.end('SIGKILL');
     await chen.end('SIGKILL');
-    damage(chen, segment, lastWritten);
+    await changeDataFile(chen, segment, lastWritten);
 
     const behind = await laptops.restart(bo);
     const damaged = await laptops.restart(chen);
@@ -291,17 +281,17 @@ describe('A repair', () => {
     const [ana, , chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
     await chen.end('SIGTERM');
     await ana.call('remove', { members: [idOf(chen)] });
-    damage(chen, segment, lastWritten);
+    await changeDataFile(chen, segment, lastWritten);
     const back = await laptops.restart(chen);
     await back.until('it knows', ({ phase }) => phase.type === 'removed');
     expect(back.status.phase).toMatchObject({ clusterName: 'Field team', by: 'Ana' });
-    expect(readdirSync(join(back.dataDirectory, 'damaged'))).toHaveLength(1);
+    expect(await namesIn(back, 'damaged')).toHaveLength(1);
   });
 
   it('can be abandoned, and the laptop can then join like any other one', async () => {
     const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     await bo.end('SIGKILL'); // a graceful shutdown would leave Ana as the only voter
-    damage(bo, segment, lastWritten);
+    await changeDataFile(bo, segment, lastWritten);
     const back = await laptops.restart(bo);
     await back.until(
       'two are not enough without one',
@@ -320,10 +310,10 @@ describe('A damaged member', () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     await ana.call('notes.create', { title: 'Camp' });
     await ana.end('SIGTERM');
-    damage(ana, segment, lastWritten);
+    await changeDataFile(ana, segment, lastWritten);
     const back = await laptops.restart(ana);
     expect(back.status.phase.type).toBe('read-only');
-    expect(existsSync(join(ana.dataDirectory, 'damaged'))).toBe(false);
+    expect(await namesIn(ana, '.')).not.toContain('damaged');
   });
 
   it('keeps running if its outbox is corrupt, and shows the edits that are still readable', async () => {
@@ -334,7 +324,7 @@ describe('A damaged member', () => {
     await bo.call('notes.edit', { note, splices: [{ from: 3, to: 3, insert: ' and what waits' }] });
     await bo.call('notes.edit', { note, splices: [{ from: 18, to: 18, insert: ', and more' }] });
     await bo.end('SIGTERM');
-    damage(bo, 'outbox/journal', lastWritten);
+    await changeDataFile(bo, 'outbox/journal', lastWritten);
     const back = await laptops.restart(bo);
     await laptops.restart(ana);
     expect(back.status.phase.type).toBe('member');
@@ -349,17 +339,17 @@ describe('A damaged member', () => {
   it.each(['member.json', 'identity.key'])(
     'refuses to start if %s is corrupt, and explains what to do',
     async (file) => {
-      const [, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+      const [, bo] = (await realLaptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
       await bo.end('SIGTERM');
-      damage(
+      await changeDataFile(
         bo,
         file,
         flip(() => 40),
       );
-      const refused = await laptops.restart(bo).catch(String);
+      const refused = await realLaptops.restart(bo).catch(String);
       expect(refused).toContain(join(bo.dataDirectory, file));
       expect(refused).toMatch(/move the whole data directory away/i);
-      expect(existsSync(join(bo.dataDirectory, 'log', 'seal'))).toBe(true);
+      expect(await namesIn(bo, 'log')).toContain('seal');
     },
   );
 });

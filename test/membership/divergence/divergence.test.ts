@@ -1,5 +1,3 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { MemberStatus, Notice } from '../../../src/api/contract.ts';
 import { Divergence } from '../../../src/membership/divergence/divergence.ts';
@@ -12,6 +10,7 @@ import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { asMemberId, type Configuration, type RaftStatus } from '../../../src/raft/types.ts';
 import { openSnapshotStore } from '../../../src/storage/snapshot/snapshot-store.ts';
 import { systemClock } from '../../../src/system/clock.ts';
+import { filesOf, namesIn, pathIn } from '../../support/members/data-files.ts';
 import {
   addressOf,
   CallError,
@@ -23,6 +22,8 @@ import {
   type MemberOptions,
   type MemberProcess,
 } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
+import { VirtualMember } from '../../support/members/virtual-member.ts';
 import { findUnshare } from '../../support/namespace.ts';
 
 const ana = asMemberId('ana');
@@ -119,8 +120,9 @@ describe('Divergence', () => {
   });
 });
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 /** Keep many entries in the log, so that no member needs a snapshot, which would correct its notes. */
 const policy = { snapshotEntries: 30, trailingEntries: 1_000, digestCommands: 10 };
@@ -135,10 +137,11 @@ async function writeRegisters(member: MemberProcess, count: number): Promise<voi
 
 /** Creates a cluster with a note, and waits until each member has a snapshot. */
 async function clusterOf(
+  room: Laptops,
   names: readonly string[],
   options: Partial<MemberOptions> = {},
 ): Promise<{ members: MemberProcess[]; note: string }> {
-  const members = await laptops.clusterOf(names.map((name) => ({ name, ...policy, ...options })));
+  const members = await room.clusterOf(names.map((name) => ({ name, ...policy, ...options })));
   const { note } = await members[0]!.call('notes.create', { title: 'Camp' });
   await members[0]!.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'tents' }], committed: true });
   await writeRegisters(members[0]!, 60);
@@ -154,15 +157,17 @@ const compared = (member: MemberProcess, behind = 0): Promise<MemberStatus> =>
     ({ cluster }) => cluster !== null && cluster.agreement.comparedIndex > behind,
   );
 
+const roomOf = (member: MemberProcess): Laptops => (member instanceof VirtualMember ? laptops : realLaptops);
+
 /** Restarts a stopped member with other options. */
 function restart(member: MemberProcess, options: Partial<MemberOptions> = {}): Promise<MemberProcess> {
   const listen = addressOf(member).replace(/\/p2p\/.*/, '');
-  return laptops.startIn(member.dataDirectory, { ...member.options, listen, ...options });
+  return roomOf(member).startIn(member.dataDirectory, { ...member.options, listen, ...options });
 }
 
 /** Renames the note in a stopped member's newest snapshot, keeping the checksums valid. */
 async function falsifySnapshot(member: MemberProcess, note: string): Promise<void> {
-  const { store } = await openSnapshotStore(join(member.dataDirectory, 'snapshots'));
+  const { store } = await openSnapshotStore(pathIn(member, 'snapshots'), { files: filesOf(member) });
   const newest = store.newest!;
   const { index } = decodeSnapshotMetadata(newest.metadata);
   const state = await restoreStoredState(systemClock, store, newest);
@@ -189,22 +194,10 @@ async function stopAfterSnapshot(member: MemberProcess): Promise<void> {
 }
 
 /** Waits for a notice from the member's current run. */
-function noticeOf(member: MemberProcess, type: Notice['type']): Promise<Notice> {
-  return new Promise((resolve, reject) => {
-    const found = (): Notice | undefined => member.notices.find((notice) => notice.type === type);
-    const before = found();
-    if (before !== undefined) return resolve(before);
-    const timer = setTimeout(
-      () => reject(new Error(`${member.options.name} showed no notice ${type}, but ${JSON.stringify(member.notices)}`)),
-      20_000,
-    );
-    const stop = member.client.on('notice', (notice) => {
-      if (notice.type !== type) return;
-      clearTimeout(timer);
-      stop();
-      resolve(notice);
-    });
-  });
+async function noticeOf(member: MemberProcess, type: Notice['type']): Promise<Notice | undefined> {
+  const types = () => member.notices.map((notice) => notice.type);
+  await (member instanceof VirtualMember ? laptops.poll(types) : expect.poll(types)).toContain(type);
+  return member.notices.find((notice) => notice.type === type);
 }
 
 const outcomeOf = (call: Promise<unknown>): Promise<string> =>
@@ -219,12 +212,12 @@ const untilAgreed = (member: MemberProcess, who: MemberProcess): Promise<unknown
     return cluster?.agreement.state === 'agreed' && line?.differs === false;
   });
 
-describe('with real members', () => {
+describe('in a running cluster', () => {
   it(
     'a member with diverged notes serves none of them, even after a restart, until it has reloaded them',
     { tags: 'linux' },
     async () => {
-      const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen']);
+      const { members, note } = await clusterOf(realLaptops, ['Ana', 'Bo', 'Chen']);
       const [ana] = members as [MemberProcess, MemberProcess, MemberProcess];
       await members[1]!.end('SIGTERM');
       // Bo takes no more snapshots, so the next digest comparison comes after its latest snapshot.
@@ -234,7 +227,7 @@ describe('with real members', () => {
       await bo.end('SIGTERM');
       await falsifySnapshot(bo, note);
       // Bo's log contains the others' reports, so Bo detects the divergence at startup, even without a network.
-      const alone = await laptops.startIn(bo.dataDirectory, { ...bo.options, within: findUnshare('--net') });
+      const alone = await realLaptops.startIn(bo.dataDirectory, { ...bo.options, within: findUnshare('--net') });
       for (const attempt of ['found', 'remembered']) {
         await alone.until(`it knows: ${attempt}`, ({ cluster }) => cluster?.agreement.state === 'reloading');
         expect(await outcomeOf(alone.call('notes.read', { note }))).toBe('diverged');
@@ -249,7 +242,7 @@ describe('with real members', () => {
       const back = await restart(bo);
       await untilAgreed(back, back);
       expect(await back.call('notes.read', { note })).toMatchObject({ title: 'Camp', text: 'tents' });
-      expect(readdirSync(join(bo.dataDirectory, 'snapshots'))).toHaveLength(1);
+      expect(await namesIn(bo, 'snapshots')).toHaveLength(1);
       await noticeOf(back, 'own-notes-reloaded');
       // Bo asked for a new comparison, which shows that its notes are right.
       await compared(ana, comparedIndex);
@@ -261,7 +254,7 @@ describe('with real members', () => {
   );
 
   it('a comparison detects divergence on a running member, which reloads its notes, and everyone is notified', async () => {
-    const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen']);
+    const { members, note } = await clusterOf(laptops, ['Ana', 'Bo', 'Chen']);
     const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
     await stopAfterSnapshot(bo);
     await falsifySnapshot(bo, note);
@@ -276,7 +269,7 @@ describe('with real members', () => {
   });
 
   it('a leader with diverged notes steps down, and never passes them to a newcomer', async () => {
-    const { members, note } = await clusterOf(['Ana', 'Bo', 'Chen'], { trailingEntries: 5 });
+    const { members, note } = await clusterOf(laptops, ['Ana', 'Bo', 'Chen'], { trailingEntries: 5 });
     const leader = await leaderOf(members);
     const others = members.filter((member) => member !== leader);
     await leader.end('SIGTERM');
@@ -299,7 +292,7 @@ describe('with real members', () => {
   });
 
   it('if no digest has a majority, all members report a dispute, blame nobody and carry on', async () => {
-    const { members, note } = await clusterOf(['Ana', 'Bo']);
+    const { members, note } = await clusterOf(laptops, ['Ana', 'Bo']);
     const [ana, bo] = members as [MemberProcess, MemberProcess];
     await stopAfterSnapshot(bo);
     await falsifySnapshot(bo, note);

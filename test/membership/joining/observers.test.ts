@@ -1,7 +1,8 @@
-import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { MemberStatus } from '../../../src/api/contract.ts';
+import { changeDataFile } from '../../support/members/data-files.ts';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../../support/members/harness.ts';
 import { localNotesOf, notesOf, longTimeout, writeNote } from '../../support/members/notes.ts';
 import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
@@ -25,10 +26,10 @@ async function lecture(room: Laptops): Promise<{ lecturer: MemberProcess; guest:
   return { lecturer: lecturer!, guest, note };
 }
 
-async function restartWithDamagedSeal(member: MemberProcess): Promise<MemberProcess> {
+async function restartWithDamagedSeal(room: Laptops, member: MemberProcess): Promise<MemberProcess> {
   await member.end('SIGTERM');
-  await writeFile(join(member.dataDirectory, 'log', 'seal'), 'damaged');
-  return await realLaptops.restart(member);
+  await changeDataFile(member, 'log/seal', () => Buffer.from('damaged'));
+  return await room.restart(member);
 }
 
 /** Stops a member and copies its directory. Returns a function that restarts the member from that copy. */
@@ -47,7 +48,7 @@ async function backUp(member: MemberProcess): Promise<(later: MemberProcess) => 
 describe('An observer', () => {
   it('is still an observer after its corrupt log is repaired, and cannot admit anyone', async () => {
     const { lecturer, guest } = await lecture(realLaptops);
-    const repaired = await restartWithDamagedSeal(guest);
+    const repaired = await restartWithDamagedSeal(realLaptops, guest);
     await repaired.until('it observes again', isObserving);
     await expect.poll(() => repaired.notices.map(({ type }) => type)).toContain('repaired');
     expect(await notesOf(repaired)).toEqual([['Questions', 'Why?']]);
@@ -71,7 +72,7 @@ describe('An observer', () => {
   });
 
   it('can start a new cluster with its notes and drafts, without the host being prompted to join it', async () => {
-    const { lecturer, guest, note } = await lecture(realLaptops);
+    const { lecturer, guest, note } = await lecture(laptops);
     await lecturer.end('SIGTERM');
     await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
     await guest.call('notes.edit', { note, splices: [{ from: 4, to: 4, insert: ' And how?' }] });
@@ -81,8 +82,8 @@ describe('An observer', () => {
     expect(await notesOf(guest)).toEqual([['Questions', 'Why? And how?']]);
     const own = await guest.now();
     expect(own).toMatchObject({ foundTexts: 0, cluster: { name: 'Study group', members: [{ vote: true }] } });
-    const back = await realLaptops.restart(lecturer);
-    await expect
+    const back = await laptops.restart(lecturer);
+    await laptops
       .poll(async () => (await back.call('nearby', {})).clusters.map(({ id }) => id))
       .toContain(own.cluster?.id);
     expect((await back.now()).cluster).toMatchObject({ name: 'Field team', elsewhere: [] });
@@ -99,8 +100,8 @@ describe('A sole voter with a guest', () => {
   });
 
   it('can open its notes from corrupt files, and continue in a new cluster', async () => {
-    const { lecturer, guest } = await lecture(realLaptops);
-    const damaged = await restartWithDamagedSeal(lecturer);
+    const { lecturer, guest } = await lecture(laptops);
+    const damaged = await restartWithDamagedSeal(laptops, lecturer);
     expect(damaged.status.phase.type).toBe('read-only');
     expect(await localNotesOf(damaged)).toEqual([['Questions', 'Why?']]);
     await damaged.call('backup.startAnew', {});

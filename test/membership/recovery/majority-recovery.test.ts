@@ -1,6 +1,5 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
+import { changeDataFile } from '../../support/members/data-files.ts';
 import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
 import { localNotesOf, notesOf, writeNote } from '../../support/members/notes.ts';
 import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
@@ -160,18 +159,15 @@ it('a laptop can cancel its rejoin, and continue with the remaining members of t
 });
 
 it('in a cluster of two, a damaged laptop can rejoin after the other has recovered the cluster', async () => {
-  const [ana, bo] = (await realLaptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+  const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
   const note = await writeNote(ana, 'Camp', 'shared');
   await notesOf(bo);
   await ana.end('SIGKILL');
   await bo.call('notes.edit', { note, splices: insert('typed on Bo; ') });
   await bo.end('SIGKILL');
-  const path = join(bo.dataDirectory, 'log', 'seal');
-  const bytes = readFileSync(path);
-  bytes[20]! ^= 4;
-  writeFileSync(path, bytes);
-  const healthy = await realLaptops.restart(ana);
-  const damaged = await realLaptops.restart(bo);
+  await changeDataFile(bo, 'log/seal', (bytes) => bytes.fill(bytes[20]! ^ 4, 20, 21));
+  const healthy = await laptops.restart(ana);
+  const damaged = await laptops.restart(bo);
   await damaged.until(
     'two are not enough',
     ({ phase }) => phase.type === 'repairing' && phase.step.type === 'no-majority',

@@ -1,13 +1,13 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
+import type { Command } from '../../../src/notes/types.ts';
 import { fill } from '../../support/members/filled-log.ts';
-import { joinAt, Laptops, everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { filesOf, pathIn } from '../../support/members/data-files.ts';
+import { joinAt, everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 import { appendText, readText } from '../../support/members/notes.ts';
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
+const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());
 
 const note = 'a'.repeat(32);
@@ -23,10 +23,11 @@ async function startWithVersion(): Promise<MemberProcess> {
   const ana = await laptops.start({ name: 'Ana', snapshotEntries: 4, trailingEntries: 0 });
   await ana.call('create', { clusterName: 'Field team' });
   await ana.end('SIGTERM');
-  await fill(ana, [
+  const commands: Command[] = [
     { type: 'create-note', note, title: 'Plan' },
-    { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, 'Tents', 'Boats']], atMs: 2 * Date.now() },
-  ]);
+    { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, 'Tents', 'Boats']], atMs: 2 * laptops.dateMs },
+  ];
+  await fill({ dataDirectory: pathIn(ana, '.') }, commands, { files: filesOf(ana) });
   return laptops.restart(ana);
 }
 

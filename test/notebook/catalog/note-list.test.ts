@@ -3,7 +3,8 @@ import type { Events } from '../../../src/api/contract.ts';
 import { NoteListChanges } from '../../../src/notebook/editing/note-list-changes.ts';
 import { MemberEvents, type NoteListChange } from '../../../src/rpc/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { type MemberProcess } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 it('changes are batched, with each note reported once, and replacing the list supersedes them all', () => {
   vi.useFakeTimers();
@@ -26,7 +27,7 @@ it('changes are batched, with each note reported once, and replacing the list su
   }
 });
 
-const laptops = new Laptops();
+const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());
 
 type NotesEvent = Events['notes'];
@@ -42,22 +43,9 @@ async function createNotes(member: MemberProcess, count: number): Promise<string
 /** Subscribes to changes of notes. `until` waits for a condition about the received events. */
 async function listen(member: MemberProcess) {
   const events: NotesEvent[] = [];
-  const checks = new Set<() => void>();
-  member.client.on('notes', (event) => {
-    events.push(event);
-    for (const check of checks) check();
-  });
+  member.client.on('notes', (event) => events.push(event));
   await member.call('subscribe', { topics: ['status', 'notice', 'notes'] });
-  const until = (holds: () => boolean): Promise<void> =>
-    new Promise((resolve) => {
-      const check = (): void => {
-        if (!holds()) return;
-        checks.delete(check);
-        resolve();
-      };
-      checks.add(check);
-      check();
-    });
+  const until = (holds: () => boolean): Promise<void> => laptops.poll(holds).toBe(true);
   return { events, until };
 }
 

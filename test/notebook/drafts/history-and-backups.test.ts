@@ -1,18 +1,16 @@
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 import { addImage, imageFiles, namesOf } from '../../support/members/images.ts';
 import { notesOf, readText, writeNote } from '../../support/members/notes.ts';
 
 type Two = [MemberProcess, MemberProcess];
-const patience = { timeout: 30_000 };
 const minutes = 'We decided something that matters.\nThe hall is booked.\n'.repeat(4) + 'End of the minutes';
 
-let laptops: Laptops;
-beforeEach(() => {
-  laptops = new Laptops();
-});
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const shown = async (laptop: MemberProcess, note: string): Promise<string> =>
   (await laptop.call('notes.read', { note, local: true })).text;
@@ -32,9 +30,8 @@ async function loseMajority(left: MemberProcess, gone: MemberProcess): Promise<v
   await left.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
 }
 
-async function untilDraft(laptop: MemberProcess, note: string): Promise<void> {
-  const line = async () => (await laptop.call('notes.list', {})).notes.find((each) => each.note === note);
-  await expect.poll(async () => (await line())?.draftHolders, patience).toHaveLength(1);
+async function draftHolders(laptop: MemberProcess, note: string): Promise<unknown> {
+  return (await laptop.call('notes.list', {})).notes.find((each) => each.note === note)?.draftHolders;
 }
 
 it('text wiped without a majority is kept in the local history, and can be restored after a restart', async () => {
@@ -45,7 +42,7 @@ it('text wiped without a majority is kept in the local history, and can be resto
   for (const text of [minutes, 'x']) await overwrite(ana, note, text);
   await overwrite(ana, plan, 'Friday\n');
   expect(await versionTexts(ana, note, true)).toEqual(['x', minutes]);
-  await untilDraft(ana, note);
+  await laptops.poll(() => draftHolders(ana, note)).toHaveLength(1);
   await ana.end('SIGKILL');
 
   const again = await laptops.restart(ana);
@@ -65,7 +62,7 @@ it('text wiped without a majority is kept in the local history, and can be resto
 });
 
 it('a local backup contains everything the user sees, and restores with its attachments and history', async () => {
-  const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as Two;
+  const [ana, bo] = (await realLaptops.cluster('Ana', 'Bo')) as Two;
   const plan = await writeNote(ana, 'Plan', 'Monday\n');
   const old = await writeNote(ana, 'Old', 'Over\n');
   const binned = await writeNote(ana, 'Binned', 'Needed after all\n');
@@ -76,17 +73,17 @@ it('a local backup contains everything the user sees, and restores with its atta
   const withImage = `![](attachments/${image.name})`;
   for (const text of [minutes, withImage]) await overwrite(ana, note, text);
   await overwrite(ana, plan, 'Friday\n');
-  await untilDraft(ana, plan);
+  await expect.poll(() => draftHolders(ana, plan)).toHaveLength(1);
   await ana.call('notes.rename', { note: plan, title: 'Week' });
   await ana.call('notes.pin', { note: plan, pinned: true });
   await ana.call('notes.delete', { note: old });
   await ana.call('bin.restore', { note: binned });
 
-  const path = join(await laptops.folder(), 'camp.raftpad');
+  const path = join(await realLaptops.folder(), 'camp.raftpad');
   expect(await ana.call('backup.save', { path })).toMatchObject({ notes: 3, waiting: 0 });
   expect(await ana.call('notes.read', { note: plan })).toMatchObject({ title: 'Plan', text: 'Monday\n' });
 
-  const chen = await laptops.start({ name: 'Chen' });
+  const chen = await realLaptops.start({ name: 'Chen' });
   await chen.call('backup.restore', { path });
   expect(await notesOf(chen)).toEqual([
     ['Binned', 'Needed after all\n'],
@@ -116,6 +113,6 @@ it.each(['', 'x', 'The hall'])(
     const { index } = (await ana.call('history.list', { note })).versions[1]!;
     await Promise.all(both.map((laptop) => laptop.call('history.restore', { note, index })));
     for (const laptop of both) await laptop.until('all is committed', ({ waitingEdits }) => waitingEdits === 0);
-    for (const laptop of both) await expect.poll(() => readText(laptop, note), { timeout: 10_000 }).toBe(minutes);
+    for (const laptop of both) await laptops.poll(() => readText(laptop, note)).toBe(minutes);
   },
 );

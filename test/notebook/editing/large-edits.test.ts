@@ -1,12 +1,18 @@
 import { ChangeSet } from '@codemirror/state';
-import { afterEach, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Change } from '../../../src/api/contract.ts';
 import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { longTimeout } from '../../support/members/notes.ts';
 import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();
-afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
+let ana: MemberProcess;
+beforeAll(async () => {
+  [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
+});
+afterEach(() => laptops.close());
+afterAll(() => realLaptops.close());
 
 /** A window that has a note open, but receives no remote changes. */
 class Window {
@@ -52,7 +58,6 @@ it.each([
   ['many lines', `${'y'.repeat(99)}\n`.repeat(11_000)],
   ['one line', 'x'.repeat(1_100_000)],
 ])('a paste of %s that makes the note too long is rejected, and typing continues', async (_, paste) => {
-  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Minutes' });
   const tooLong = ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: paste }] });
   await expect(tooLong).rejects.toMatchObject({
@@ -72,7 +77,6 @@ it.each([
 });
 
 it('a change that is too large for one command is committed after a crash', async () => {
-  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Minutes' });
   const window = await Window.open(ana, note);
   const length = 300_000;
@@ -80,15 +84,14 @@ it('a change that is too large for one command is committed after a crash', asyn
   const places = Array.from({ length: 12_000 }, (_, n) => ({ from: n * 2, to: n * 2 + 1, insert: 'A' }));
   expect(await window.push(ChangeSet.of(places, length))).toBeNull();
   await ana.end('SIGKILL');
-  const again = await realLaptops.restart(ana);
-  expect((await committed(again, note)) === 'Ab'.repeat(12_000) + 'ab'.repeat(length / 2 - 12_000)).toBe(true);
+  ana = await realLaptops.restart(ana);
+  expect((await committed(ana, note)) === 'Ab'.repeat(12_000) + 'ab'.repeat(length / 2 - 12_000)).toBe(true);
 });
 
 it('a paste in any writing system may be larger than a log entry', async () => {
-  const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'A long one' });
   for (const insert of ['备'.repeat(300_000), '\n'.repeat(150_000)]) {
-    await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true });
+    await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true, ...longTimeout });
   }
   expect((await ana.call('notes.read', { note })).text).toBe('\n'.repeat(150_000) + '备'.repeat(300_000));
 });

@@ -1,14 +1,13 @@
 import { afterEach, expect, it } from 'vitest';
-import { CallError, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { CallError, type MemberProcess } from '../../support/members/harness.ts';
 import { appendText, localNotesOf, notesOf, readText } from '../../support/members/notes.ts';
 import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
-const realLaptops = new Laptops();
-afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
+afterEach(() => laptops.close());
 
 it('text that is typed without a majority survives a crash and is committed later', async () => {
-  const members = await realLaptops.cluster('Ana', 'Bo', 'Chen');
+  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
   const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Field trip' });
   await appendText(ana, note, 'Together. ');
@@ -21,11 +20,11 @@ it('text that is typed without a majority survives a crash and is committed late
   await chen.until('an edit waits', ({ waitingEdits }) => waitingEdits === 1);
   await chen.end('SIGKILL');
 
-  const chenBack = await realLaptops.restart(chen);
+  const chenBack = await laptops.restart(chen);
   expect(chenBack.status.waitingEdits).toBe(1);
   expect((await chenBack.call('notes.read', { note, local: true })).text).toBe('Together. Alone. ');
   expect((await chenBack.call('notes.read', { note })).text).toBe('Together. ');
-  const boBack = await realLaptops.restart(bo);
+  const boBack = await laptops.restart(bo);
   await chenBack.until('nothing waits', ({ waitingEdits }) => waitingEdits === 0);
   expect(await readText(boBack, note)).toBe('Together. Alone. ');
 });

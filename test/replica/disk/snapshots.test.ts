@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { fill, withNewerApp } from '../../support/members/filled-log.ts';
 import { joinAt, Laptops, type MemberProcess } from '../../support/members/harness.ts';
-import { findUnshare } from '../../support/namespace.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
-const laptops = new Laptops();
-afterEach(() => laptops.close());
+const laptops = new VirtualLaptops();
+const realLaptops = new Laptops();
+afterEach(() => Promise.all([laptops.close(), realLaptops.close()]));
 
 const policy = { snapshotEntries: 40, trailingEntries: 5 };
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -30,7 +31,7 @@ const compacted = (member: MemberProcess, from = 2): Promise<unknown> =>
 
 describe('A member that takes snapshots', () => {
   it('compacts its log, and has all its data after a restart and after SIGKILL', async () => {
-    const [member] = await laptops.clusterOf([{ name: 'Ana', ...policy }]);
+    const [member] = await realLaptops.clusterOf([{ name: 'Ana', ...policy }]);
     const { note } = await member!.call('notes.create', { title: 'Camp' });
     await member!.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'tents' }], committed: true });
     await write(member!, 0, 100);
@@ -51,12 +52,12 @@ describe('A member that takes snapshots', () => {
   });
 
   it('sends a new member a snapshot with all earlier data', async () => {
-    const [first] = await laptops.clusterOf([{ name: 'Ana', ...policy }]);
+    const [first] = await realLaptops.clusterOf([{ name: 'Ana', ...policy }]);
     const { note } = await first!.call('notes.create', { title: 'Camp' });
     await first!.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'tents 帐篷' }], committed: true });
     await write(first!, 0, 100);
     await compacted(first!, 20);
-    const newcomer = await laptops.start({ name: 'Bo', ...policy });
+    const newcomer = await realLaptops.start({ name: 'Bo', ...policy });
     await joinAt(first!, newcomer);
     await newcomer.until('it has a snapshot', ({ cluster }) => (cluster?.snapshotIndex ?? 0) > 0);
     expect(await registers(newcomer)).toEqual(await registers(first!));
@@ -65,40 +66,37 @@ describe('A member that takes snapshots', () => {
     expect(await first!.call('notes.read', { note, linearizable: true })).toMatchObject({ text: 'two tents 帐篷' });
   });
 
-  it(
-    'is sent a snapshot after falling behind the compacted log, and keeps its pending edits',
-    { tags: 'linux' },
-    async () => {
-      const options = ['Ana', 'Bo', 'Chen'].map((name) => ({ name, ...policy }));
-      const [ana, bo, chen] = (await laptops.clusterOf(options)) as [MemberProcess, MemberProcess, MemberProcess];
-      const { note } = await ana.call('notes.create', { title: 'Camp' });
-      await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'tents' }], committed: true });
-      await chen.call('notes.read', { note, linearizable: true });
-      await chen.end('SIGTERM');
-      const alone = await laptops.startIn(chen.dataDirectory, { ...chen.options, within: findUnshare('--net') });
-      await alone.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'waiting ' }] });
-      await alone.end('SIGTERM');
-      await write(bo, 0, 200);
-      await ana.call('notes.edit', { note, splices: [{ from: 5, to: 5, insert: ' and pegs' }], committed: true });
-      await compacted(ana, 100);
-      await chen.start();
-      await chen.until('it has a snapshot and nothing waits', ({ cluster, waitingEdits }) => {
-        return (cluster?.snapshotIndex ?? 0) > 100 && waitingEdits === 0;
-      });
-      expect(await registers(chen)).toEqual(await registers(ana));
-      expect(await ana.call('notes.read', { note, linearizable: true })).toMatchObject({
-        text: 'waiting tents and pegs',
-      });
-    },
-  );
+  it('is sent a snapshot after falling behind the compacted log, and keeps its pending edits', async () => {
+    const options = ['Ana', 'Bo', 'Chen'].map((name) => ({ name, ...policy }));
+    const [ana, bo, chen] = (await laptops.clusterOf(options)) as [MemberProcess, MemberProcess, MemberProcess];
+    const { note } = await ana.call('notes.create', { title: 'Camp' });
+    await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'tents' }], committed: true });
+    await chen.call('notes.read', { note, linearizable: true });
+    await chen.call('unplug', {});
+    await chen.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'waiting ' }] });
+    await chen.end('SIGTERM');
+    await write(bo, 0, 200);
+    await ana.call('notes.edit', { note, splices: [{ from: 5, to: 5, insert: ' and pegs' }], committed: true });
+    await compacted(ana, 100);
+    const back = await laptops.restart(chen);
+    await back.until('it has a snapshot and nothing waits', ({ cluster, waitingEdits }) => {
+      return (cluster?.snapshotIndex ?? 0) > 100 && waitingEdits === 0;
+    });
+    expect(await registers(back)).toEqual(await registers(ana));
+    expect(await ana.call('notes.read', { note, linearizable: true })).toMatchObject({
+      text: 'waiting tents and pegs',
+    });
+  });
 
   it('does not start with a snapshot whose features this version does not support', async () => {
-    const [member] = await laptops.clusterOf([{ name: 'Ana' }]);
+    const [member] = await realLaptops.clusterOf([{ name: 'Ana' }]);
     await member!.end('SIGTERM');
     const set = (n: number) => ({ type: 'set-register', name: `register ${n}`, value: Uint8Array.of(n) }) as const;
     const commands = Array.from({ length: 100 }, (_, n) => set(n));
     await fill(member!, (self) => [...commands.slice(0, 50), ...withNewerApp(self), ...commands.slice(50)]);
-    await expect(laptops.startIn(member!.dataDirectory, { name: 'Ana', ...policy })).rejects.toThrow(/Update Raftpad/);
+    await expect(realLaptops.startIn(member!.dataDirectory, { name: 'Ana', ...policy })).rejects.toThrow(
+      /Update Raftpad/,
+    );
     expect(readdirSync(join(member!.dataDirectory, 'snapshots'))).toEqual([]);
   });
 });

@@ -3,6 +3,7 @@ import { encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asSequence, type LogEntry } from '../../../src/raft/types.ts';
+import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import type { MemberProcess } from './harness.ts';
 
@@ -13,9 +14,9 @@ import type { MemberProcess } from './harness.ts';
 export async function fill(
   { dataDirectory }: Pick<MemberProcess, 'dataDirectory'>,
   commands: Iterable<Command | Uint8Array> | ((self: string) => Iterable<Command | Uint8Array>),
-  { committed = true } = {},
+  { committed = true, files = nodeFiles } = {},
 ): Promise<void> {
-  const { store, restored } = await openLogStore(join(dataDirectory, 'log'));
+  const { store, restored } = await openLogStore(join(dataDirectory, 'log'), { files });
   try {
     const { entries: found, hardState } = restored;
     const own = [...found].reverse().find(({ kind }) => kind === 'command');
