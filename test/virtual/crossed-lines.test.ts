@@ -2,16 +2,16 @@
  * Two people add or delete whole lines without seeing each other's edit. There is one right answer, whichever line break
  * each edit takes and wherever the two cross: every line that nobody deleted is there once, on a line of its own.
  */
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 
 let office: Office;
-beforeAll(async () => {
+beforeEach(async () => {
   office = await Office.open({ laptops: 3 });
 });
-afterAll(() => office.close());
+afterEach(() => office.close());
 
 const lines = ['- tent', '- long rope', '- maps', '- stove'];
 const base = `${lines.join('\n')}\n\nEnd`;
@@ -47,15 +47,24 @@ function areAdjacentDeletions(a: LineEdit, b: LineEdit): boolean {
 const heldSituations = ['has a full disk', 'is reopening the note'];
 const situations = ['is online', 'is offline', ...heldSituations];
 
+interface Crossing {
+  readonly ofBo: LineEdit;
+  readonly ofAna: LineEdit;
+}
+
+const crossings = lineEdits('- oil').flatMap((ofBo) => lineEdits('- salt').map((ofAna): Crossing => ({ ofBo, ofAna })));
+
 it.each(situations)(
   'crossed line edits leave every line whole if one laptop %s',
   async (situation) => {
     const wrong: string[] = [];
-    for (const ofBo of lineEdits('- oil'))
-      for (const ofAna of lineEdits('- salt')) {
+    // A member notices a full disk after one edit, so each note needs an outage of its own.
+    const rounds = situation === 'has a full disk' ? crossings.map((crossing) => [crossing]) : [crossings];
+    for (const round of rounds)
+      for (const [position, list] of (await listsAfter(situation, round)).entries()) {
+        const { ofBo, ofAna } = round[position]!;
         const deleted = [...ofBo.deleted, ...ofAna.deleted];
         const expected = [...lines.filter((line) => !deleted.includes(line)), ...ofBo.added, ...ofAna.added];
-        const list = await listAfter(situation, ofBo.splice, ofAna.splice);
         // `known-issues.test.ts` covers the blank line that can remain here.
         const mayLeaveBlank = heldSituations.includes(situation) && areAdjacentDeletions(ofBo, ofAna);
         const actual = list.split('\n').filter((line) => line !== '' || !mayLeaveBlank);
@@ -67,27 +76,39 @@ it.each(situations)(
   300_000,
 );
 
-async function listAfter(situation: string, ofBo: Splice, ofAna: Splice): Promise<string> {
+/** Plays each crossing in a note of its own, all during one outage. */
+async function listsAfter(situation: string, round: readonly Crossing[]): Promise<string[]> {
   const { time } = office;
   const [ana, bo] = office.laptops as [Laptop, Laptop];
-  const note = await office.createNote(base);
-  const window = await time.finish(bo.open(note));
+  const notes = [];
+  for (const crossing of round) {
+    const note = await office.createNote(base);
+    notes.push({ ...crossing, note, window: await time.finish(bo.open(note)) });
+  }
   if (situation === 'is offline') office.arrange('AC');
   if (situation === 'has a full disk') bo.disk.spaceBytes = 0;
-  if (situation === 'is reopening the note') window.session.disconnected();
-  // The member accepts one edit before it notices a full disk.
-  window.replace({ from: base.length, to: base.length, insert: '.' });
+  for (const { window } of notes) {
+    if (situation === 'is reopening the note') window.session.disconnected();
+    // The member accepts one edit before it notices a full disk.
+    window.replace({ from: base.length, to: base.length, insert: '.' });
+  }
   await time.pass(situation === 'is offline' ? 15_000 : 2_000);
 
-  window.replace(ofBo);
-  await time.finish(ana.call('notes.edit', { note, splices: [ofAna] }));
-  await time.pass(200);
+  for (const { note, window, ofBo, ofAna } of notes) {
+    window.replace(ofBo.splice);
+    await time.finish(ana.call('notes.edit', { note, splices: [ofAna.splice] }));
+    await time.pass(200);
+  }
 
   office.arrange('ABC');
   bo.disk.spaceBytes = Infinity;
-  if (situation === 'is reopening the note') await time.finish(window.session.open());
+  if (situation === 'is reopening the note') for (const { window } of notes) await time.finish(window.session.open());
   await time.pass(10_000);
-  const { text } = await time.finish(ana.call('notes.open', { note }));
-  expect(window.text).toBe(text);
-  return text.replace('\n\nEnd.', '');
+  const lists: string[] = [];
+  for (const { note, window } of notes) {
+    const { text } = await time.finish(ana.call('notes.open', { note }));
+    expect(window.text).toBe(text);
+    lists.push(text.replace('\n\nEnd.', ''));
+  }
+  return lists;
 }
