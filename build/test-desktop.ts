@@ -34,6 +34,7 @@ type Command = readonly [program: string, ...args: string[]];
 const filesAtOnce = process.platform === 'linux' ? 3 : 1;
 
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
+const virtualDesktop = path.join(projectDirectory, 'test', 'desktop', 'support', 'virtual-desktop.sh');
 
 await runScript(async () => {
   const packaged = process.argv.includes('--packaged');
@@ -114,21 +115,17 @@ async function electronApp(packaged: boolean): Promise<App> {
   return { executable, args: [...new Set([...forLinux, ...args])] };
 }
 
-/**
- * On Linux, wraps the command so that it runs with its own display, network, mounts and processes. The namespace's first
- * process inherits those of killed apps, so their CPU time is counted.
- */
+/** On Linux, wraps the command so that it runs with its own display, network, mounts and processes. */
 async function isolated(command: Command): Promise<Command> {
   if (process.platform !== 'linux') return command;
-  const options = [process.getuid?.() === 0 ? '-nmp' : '-rnmp', '--kill-child', '--mount-proc'];
-  if ((await output('unshare', [...options, 'true'])) === null) {
+  const namespaces = process.getuid?.() === 0 ? '-nmp' : '-rnmp';
+  if ((await output('unshare', [namespaces, '--fork', '--mount-proc', 'true'])) === null) {
     throw new ScriptError(
       'The desktop tests need a network namespace, but this account may not create one.\n' +
         'Run them as root, or allow namespaces: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
     );
   }
-  const inside = 'PATH="$PATH:/usr/sbin:/sbin"; ip link set lo up && exec xvfb-run -a -s "-screen 0 1920x1100x24" "$@"';
-  return ['unshare', ...options, 'sh', '-c', inside, 'sh', ...command];
+  return ['sh', virtualDesktop, namespaces, ...command];
 }
 
 function packagedExecutable(): string {
