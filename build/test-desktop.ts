@@ -1,6 +1,6 @@
 /**
  * `npm run test:desktop [-- VITEST-ARGUMENTS]`: runs the desktop tests with real Electron. On Linux, each run has a
- * virtual display (Xvfb) and a network namespace with only a loopback interface.
+ * virtual display (Xvfb), a network with only a loopback interface, and its own process IDs.
  *
  * - `--packaged` runs the tests in `test/desktop/packaged/` against the app that `npm run package` created,
  *   or against the executable in RAFTPAD_INSTALLED_APP.
