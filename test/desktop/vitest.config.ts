@@ -14,6 +14,8 @@ export default defineConfig({
     },
     // `build/test-desktop.ts` reports the cost instead, because killed apps leave their processes to the namespace.
     setupFiles: sharedOptions.setupFiles.filter((file) => file !== reportCost),
+    // Each file has a Vitest process of its own, which would otherwise transform the same helpers again.
+    fsModuleCache: true,
     include: ['test/desktop/**/*.test.ts'],
     exclude: ['test/desktop/packaged/**'],
     testTimeout: 240_000,

@@ -70,13 +70,14 @@ async function takeScreenshots(
   screen: string,
   check: (name: string) => Promise<void> = () => Promise.resolve(),
 ): Promise<void> {
-  for (const appearance of appearancesOf(screen)) {
+  const appearances = appearancesOf(screen);
+  for (const appearance of appearances) {
     await setAppearance(app, appearance);
     const name = `${screen}-${appearance.join('-')}`;
     await app.screenshot(name);
     await check(name);
   }
-  await setAppearance(app, startAppearance);
+  if (appearances.at(-1) !== startAppearance) await setAppearance(app, startAppearance);
 }
 
 async function setAppearance(app: DesktopApp, [language, colorScheme]: Appearance): Promise<void> {
