@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { cp, mkdir, readdir, readFile, readlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Notification } from 'electron';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { attachmentAddress, attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
 import { withoutLocation } from '../../../src/api/files/photo-location.ts';
 import type { Notice } from '../../../src/api/contract.ts';
@@ -21,20 +21,25 @@ import { addImage, png } from '../../support/members/images.ts';
 import { appendText, notesOf, writeNote } from '../../support/members/notes.ts';
 import { withExif } from '../../support/members/photos.ts';
 import { checkScreen } from '../support/appearance.ts';
-import { Desktop, patienceMs, type DesktopApp } from '../support/desktop.ts';
+import { patienceMs, type Desktop, type DesktopApp } from '../support/desktop.ts';
+import { createDesktop } from '../support/set-up.ts';
 import { descendantsOf } from '../../support/processes.ts';
 
 const patiently = { timeout: patienceMs };
 let desktop: Desktop;
-beforeEach(() => {
-  desktop = new Desktop();
-  // These tests compare each group's full list of notes, to check that none leaks into another group.
-  desktop.makeBusy({ hasOtherNote: false });
-});
-afterEach(async ({ task }) => {
-  if (task.result?.state === 'fail') await desktop.saveFailure();
-  await desktop.close();
-});
+
+/** Gives each test of the enclosing `describe` a new desktop, or all of them the same one. */
+function setUpDesktopFor(scope: 'each' | 'all'): void {
+  const open = (): (() => Promise<void>) => {
+    desktop = createDesktop({ noOtherNote: 'the tests check that no note leaks into another group' });
+    return () => desktop.close();
+  };
+  if (scope === 'each') beforeEach(open);
+  else beforeAll(open);
+  afterEach(async ({ task }) => {
+    if (task.result?.state === 'fail') await desktop.saveFailure();
+  });
+}
 
 /** Starts a headless member, alone in a group with one note. */
 async function hostOf(clusterName: string, title: string, text: string, mdns = false): Promise<MemberProcess> {
@@ -109,6 +114,8 @@ async function networkSocketsOf(pid: number): Promise<string[]> {
 }
 
 describe('private notes', () => {
+  setUpDesktopFor('each');
+
   it(
     'are ready for typing at once, open no port, and can be restored on a new laptop in one click',
     { tags: 'linux' },
@@ -135,6 +142,8 @@ describe('private notes', () => {
 });
 
 describe('a laptop in two groups', () => {
+  setUpDesktopFor('each');
+
   it(
     'keeps voting in the background group, loses no keystrokes when switching, and never joins a group twice',
     { tags: 'linux' },
@@ -208,51 +217,69 @@ describe('a laptop in two groups', () => {
       await guest!.until('it is removed', ({ phase }) => phase.type === 'removed');
     },
   );
+});
+
+describe('a laptop that carries text between two groups', () => {
+  setUpDesktopFor('all');
+  let app: DesktopApp;
+  let team: MemberProcess;
+  let lecture: MemberProcess;
+
+  beforeAll(async () => {
+    ({ app, team, lecture } = await studentOfTwo());
+  });
+  beforeEach(() => switchTo('Class'));
+
+  async function switchTo(group: string): Promise<void> {
+    await app.get('group-menu').click();
+    await app.get('group-item').filter({ hasText: group }).click();
+    await untilShown(app, group);
+  }
+
+  /** Pastes over the text of a new note of the team. */
+  async function pasteInTeam(title: string): Promise<void> {
+    await writeNote(team, title, 'Replace this');
+    await switchTo('Team');
+    await app.openNote(title);
+    await app.untilText('Replace this');
+    for (const key of ['ControlOrMeta+a', 'ControlOrMeta+v']) await app.get('editor').press(key);
+  }
 
   it('pastes a passage cut from the other group, along with its image, footnote and comment', async () => {
-    const { app, team, lecture } = await studentOfTwo();
-    const image = await addImage(lecture, png(300, 120));
+    const image = await addImage(lecture, png(100, 120));
     const text = `See {==this==}{>>Why?<<} map.[^1]\n\n[^1]: ${image.markdown}`;
     await writeNote(lecture, 'Map', text);
     await app.openNote('Map');
     await app.untilText(text);
     for (const key of ['ControlOrMeta+Home', 'Shift+End', 'ControlOrMeta+x']) await app.get('editor').press(key);
-    await app.get('group-menu').click();
-    await app.get('group-item').filter({ hasText: 'Team' }).click();
-    await untilShown(app, 'Team');
-    await app.untilText('Our plan');
-    for (const key of ['ControlOrMeta+a', 'ControlOrMeta+v']) await app.get('editor').press(key);
+    await pasteInTeam('Route');
     await app.untilText(text);
     await expect.poll(() => team.call('images.check', { name: image.name }), patiently).toEqual({ intact: true });
   });
 
   it('pastes an old photo from the other group without its location', async () => {
-    const { app, team, lecture } = await studentOfTwo();
-    const photo = withExif(png(300, 120).content, 1);
+    const photo = withExif(png(200, 120).content, 1);
     const name = `${hash('sha256', photo)}.png`;
     await lecture.end('SIGKILL');
     await mkdir(join(lecture.dataDirectory, 'attachments'), { recursive: true });
     await writeFile(join(lecture.dataDirectory, attachmentAddress(name)), photo);
     const text = `Lake ${attachmentMarkdown(name, '')} again`;
-    await writeNote(await desktop.members.restart(lecture), 'Lake', text);
+    lecture = await desktop.members.restart(lecture);
+    await writeNote(lecture, 'Lake', text);
     await app.openNote('Lake');
     await app.untilText(text);
     await app.get('picture').locator('img').waitFor();
     for (const key of ['ControlOrMeta+a', 'ControlOrMeta+c']) await app.get('editor').press(key);
-    await app.get('group-menu').click();
-    await app.get('group-item').filter({ hasText: 'Team' }).click();
-    await untilShown(app, 'Team');
-    await app.untilText('Our plan');
-    for (const key of ['ControlOrMeta+a', 'ControlOrMeta+v']) await app.get('editor').press(key);
+    const names = async () => (await team.call('images.list', {})).images.map((image) => image.name).sort();
+    const before = await names();
+    await pasteInTeam('Photos');
     const stripped = `${hash('sha256', withoutLocation(photo))}.png`;
     expect(stripped).not.toBe(name);
     await app.untilText(text.replace(name, stripped));
-    const names = async () => (await team.call('images.list', {})).images.map((image) => image.name);
-    await expect.poll(names, patiently).toEqual([stripped]);
+    await expect.poll(names, patiently).toEqual([...before, stripped].sort());
   });
 
   it('moves a note with its picture, and searches the other groups only on request', async () => {
-    const { app, team, lecture } = await studentOfTwo();
     const image = await addImage(lecture, png(300, 120));
     const note = await writeNote(lecture, 'Plan: week 3/4?', 'A secret');
     await lecture.call('notes.edit', { note, splices: [{ from: 0, to: 8, insert: 'Harbour\n\n' }] });
@@ -292,6 +319,8 @@ describe('a laptop in two groups', () => {
 });
 
 describe('leaving one of two groups', () => {
+  setUpDesktopFor('each');
+
   it('tells laptops with the same name apart before that, and opens the other group afterwards', async () => {
     const { app, lecture } = await studentOfTwo();
     const namesake = await desktop.members.start({ name: lecture.status.self.name });
@@ -315,6 +344,8 @@ describe('leaving one of two groups', () => {
 });
 
 describe('a background group that recovered without this laptop', () => {
+  setUpDesktopFor('each');
+
   it('is flagged with a dot, and readmits the laptop with an invite opened before they reconnect', async () => {
     const { app, team } = await studentOfTwo();
     await app.kill();
@@ -340,6 +371,8 @@ describe('a background group that recovered without this laptop', () => {
 });
 
 describe('switching groups', () => {
+  setUpDesktopFor('each');
+
   it('asks for confirmation during an import, waits for copying to finish, and keeps the laptop name entered at first launch', async () => {
     const [app, team] = await Promise.all([desktop.start('Mira', '--no-mdns'), hostOf('Team', 'Design', 'Our plan')]);
     await app.get('create-laptop-name').fill('Mira’s Air');
@@ -383,6 +416,8 @@ describe('switching groups', () => {
 });
 
 describe('a data folder that is reused for another group', () => {
+  setUpDesktopFor('each');
+
   it('shows no state from its former group, and lists the archived notes immediately', async () => {
     const [app, team, lecture] = await Promise.all([
       desktop.start('Mira', '--no-mdns'),
@@ -419,6 +454,8 @@ describe('a data folder that is reused for another group', () => {
 });
 
 describe('a profile from release 0.3', () => {
+  setUpDesktopFor('each');
+
   it('opens without prompting, with its drafts, settings and control socket', async () => {
     const profile = desktop.dataFolder('Updated');
     await cp(fixturePath('0.3', 'chen'), join(profile, 'member'), { recursive: true });

@@ -1,4 +1,6 @@
-import { afterAll, beforeEach, vi } from 'vitest';
+import { basename, dirname } from 'node:path';
+import { afterAll, beforeEach, expect, vi } from 'vitest';
+import { isThorough } from '../../support/thorough.ts';
 import { Desktop } from './desktop.ts';
 
 /** Opt-outs from the usual test conditions. Each value gives the reason. */
@@ -11,15 +13,19 @@ interface Exceptions {
   readonly animated?: string;
 }
 
-/**
- * Returns a desktop with background edits for the enclosing `describe`. It closes after the tests, and saves
- * screenshots if one fails.
- */
+/** Returns a desktop for the enclosing `describe`. It closes after the tests, and saves screenshots if one fails. */
 export function setUpDesktop(exceptions: Exceptions = {}): Desktop {
   if (exceptions.animated !== undefined) vi.stubEnv('RAFTPAD_REDUCED_MOTION', 'false');
-  const desktop = new Desktop();
-  if (exceptions.calm === undefined) desktop.makeBusy({ hasOtherNote: exceptions.noOtherNote === undefined });
+  const desktop = createDesktop(exceptions);
   beforeEach(({ onTestFailed }) => onTestFailed(() => desktop.saveFailure()));
   afterAll(() => desktop.close());
+  return desktop;
+}
+
+/** Returns a desktop with background edits. They cost up to a seventh of a core, so CI sends them only in the editor's tests. */
+export function createDesktop({ calm, noOtherNote }: Exceptions): Desktop {
+  const desktop = new Desktop();
+  const testsEditor = basename(dirname(expect.getState().testPath!)) === 'editor';
+  if (calm === undefined && (isThorough || testsEditor)) desktop.makeBusy({ hasOtherNote: noOtherNote === undefined });
   return desktop;
 }
