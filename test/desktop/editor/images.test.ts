@@ -1,9 +1,10 @@
 import { hash, randomBytes } from 'node:crypto';
 import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { attachmentMarkdown, attachmentsIn } from '../../../src/api/attachments/attachments.ts';
 import type { ControlClient } from '../../support/members/harness.ts';
+import { longTimeout } from '../../support/members/notes.ts';
 import { png } from '../../support/members/images.ts';
 import { latitude, withExif } from '../../support/members/photos.ts';
 import { checkScreen } from '../support/appearance.ts';
@@ -14,36 +15,41 @@ import { setUpDesktop } from '../support/set-up.ts';
 const desktop = setUpDesktop();
 const patience = { timeout: patienceMs };
 const errors: string[] = [];
-const offer = Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(2_400_000)]);
+const randomPdf = (): Buffer => Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(2_400_000)]);
 let ana: DesktopApp;
 let member: ControlClient;
-const apps: DesktopApp[] = [];
+const colleagues: DesktopApp[] = [];
 
-/** Starts an app with a new profile, for one test. */
-async function start(name: string): Promise<DesktopApp> {
-  const app = await desktop.start(`${name}-${apps.length}`, '--no-mdns');
+function watchForErrors(app: DesktopApp): DesktopApp {
   app.page.on('pageerror', ({ message }) => errors.push(message));
-  apps.push(app);
   return app;
 }
 
-beforeEach(async () => {
-  // Kill the previous test's apps here rather than in `afterEach`, because a failed test still needs them for
-  // screenshots.
-  await Promise.all(apps.map((app) => app.kill()));
-  ana = await start('Ana');
+beforeAll(async () => {
+  ana = watchForErrors(await desktop.start('Ana', '--no-mdns'));
   await ana.resize(1280, 800);
   await ana.createCluster('Design studio', 'Ana');
   member = await ana.connectToMember();
-  onTestFinished(() => member.close());
+});
+afterAll(() => member.close());
+
+// Each test starts with Ana alone. In `afterEach`, this would kill apps that a failed test still needs for screenshots.
+beforeEach(async () => {
+  const others = (await member.call('status', {})).cluster!.members.filter(({ self }) => !self);
+  if (others.length > 0) await member.call('remove', { members: others.map((each) => each.member), ...longTimeout });
+  await Promise.all(colleagues.map((app) => app.kill()));
 });
 afterEach(() => expect(errors.splice(0)).toEqual([]));
 
-async function letBoJoin(): Promise<DesktopApp> {
-  const bo = await start('Bo');
-  await bo.requestJoinAt((await member.call('status', {})).self.addresses[0]!, 'Bo');
-  await ana.approve('Bo');
-  return bo;
+const addressOfAna = async (): Promise<string> => (await member.call('status', {})).self.addresses[0]!;
+
+/** Starts a colleague's app with a new profile, and adds it to the group. */
+async function letJoin(name: string): Promise<DesktopApp> {
+  const app = watchForErrors(await desktop.start(name, '--no-mdns'));
+  colleagues.push(app);
+  await app.requestJoinAt(await addressOfAna(), name);
+  await ana.approve(name);
+  return app;
 }
 
 async function file(name: string, content: Uint8Array | string): Promise<string> {
@@ -96,7 +102,7 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
   await dropFiles(ana, '.cm-line:last-child', [
     await file('map.txt', png(200, 60, 5_000_000).content),
     await file('logo.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="4" height="3"/>'),
-    await file('Offer [v2] #final.pdf', offer),
+    await file('Offer [v2] #final.pdf', randomPdf()),
     desktop.file('film.mp4'),
   ]);
   await ana.page
@@ -105,7 +111,7 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
     .waitFor();
   await untilShown(ana, 1360, 1360, 200);
 
-  const bo = await letBoJoin();
+  const bo = await letJoin('Bo');
   await bo.openNote('Offsite in Lisbon');
   await untilShown(bo, 1360, 1360, 200);
   await ana.get('picture').and(ana.page.getByTitle('on both laptops')).nth(2).waitFor();
@@ -125,30 +131,31 @@ it(
   'a laptop that joins later can save an attached PDF unchanged, and reveal a copy of it',
   { tags: 'electron' },
   async () => {
-    await openNote('Offer', 'From the hotel:\n');
+    const offer = randomPdf();
+    await openNote('Booking', 'From the hotel:\n');
     await dropFiles(ana, '.cm-line:last-child', [await file('Offer [v2] #final.pdf', offer)]);
-    const bo = await letBoJoin();
-    await bo.openNote('Offer');
-    const chip = bo
+    const chen = await letJoin('Chen');
+    await chen.openNote('Booking');
+    const chip = chen
       .get('editor')
       .getByTestId('file-chip')
-      .filter({ has: bo.get('save-file') });
-    await bo.chooseInDialogs(desktop.file('saved.pdf'));
+      .filter({ has: chen.get('save-file') });
+    await chen.chooseInDialogs(desktop.file('saved.pdf'));
     await chip.getByTestId('save-file').click();
-    await bo.page.getByText('Saved as saved.pdf').waitFor();
+    await chen.page.getByText('Saved as saved.pdf').waitFor();
     expect(offer.equals(await readFile(desktop.file('saved.pdf')))).toBe(true);
 
-    await bo.electron.evaluate(({ app, shell }, downloads) => {
+    await chen.electron.evaluate(({ app, shell }, downloads) => {
       app.setPath('downloads', downloads);
       shell.showItemInFolder = (shown) => void Object.assign(globalThis, { shown });
     }, desktop.file(''));
     const untilCopy = (name: string) =>
-      expect.poll(() => bo.electron.evaluate('globalThis.shown'), patience).toBe(desktop.file(`Raftpad/${name}`));
+      expect.poll(() => chen.electron.evaluate('globalThis.shown'), patience).toBe(desktop.file(`Raftpad/${name}`));
     await chip.getByTestId('show-file').click();
     await untilCopy('Offer [v2] #final.pdf');
-    await file('Raftpad/Offer [v2] #final.pdf', 'signed by Bo');
-    await bo.get('editor').focus();
-    for (const key of ['ControlOrMeta+End', 'ArrowLeft', 'Shift+Alt+Enter']) await bo.page.keyboard.press(key);
+    await file('Raftpad/Offer [v2] #final.pdf', 'signed by Chen');
+    await chen.get('editor').focus();
+    for (const key of ['ControlOrMeta+End', 'ArrowLeft', 'Shift+Alt+Enter']) await chen.page.keyboard.press(key);
     await untilCopy('Offer [v2] #final (2).pdf');
     expect(offer.equals(await readFile(desktop.file('Raftpad/Offer [v2] #final (2).pdf')))).toBe(true);
   },
@@ -190,7 +197,7 @@ it(
     await ana.close();
     await mkdir(join(ana.dataFolder, 'member', 'attachments'), { recursive: true });
     await writeFile(join(ana.dataFolder, 'member', 'attachments', earlier), jpeg);
-    await ana.start();
+    watchForErrors(await ana.start());
     await ana.get('nav-cluster').waitFor();
     member = await ana.connectToMember();
     await openNote('Photos', `${attachmentMarkdown(earlier, 'earlier')}\n`);
@@ -281,7 +288,9 @@ it('scrolling up through many images is smooth', async () => {
 });
 
 it('an image is pending until a majority has it, and missing or corrupt images are labelled', async () => {
-  const bo = await letBoJoin();
+  const bo = await desktop.members.start({ name: 'Bo' });
+  await bo.call('requestJoin', { address: await addressOfAna() });
+  await ana.approve('Bo');
   // Until Bo's vote is committed, Ana alone is a majority for attachments.
   const hasCommittedVote = async (): Promise<boolean> => {
     const { members, commitIndex, lastIndex } = (await member.call('status', {})).cluster!;
@@ -289,7 +298,7 @@ it('an image is pending until a majority has it, and missing or corrupt images a
   };
   await expect.poll(hasCommittedVote, patience).toBe(true);
   await ana.untilHere(2, 2);
-  await bo.kill();
+  await bo.end('SIGKILL');
   const image = png(900, 200);
   const late = await member.call('images.add', { path: await file('late.png', image.content) });
   expect(late.waiting).toBe(true);
@@ -301,7 +310,7 @@ it('an image is pending until a majority has it, and missing or corrupt images a
   const state = ana.page.locator('.cm-line').first().getByTestId('picture-state');
   await ana.page.evaluate('void raftpad.setSettings({ showRaftPanel: true })');
   expect(await state.textContent()).toContain('waiting');
-  await bo.start();
+  await desktop.members.restart(bo);
   await state.waitFor({ state: 'detached' });
   await ana.page.evaluate('void raftpad.setSettings({ showRaftPanel: false })');
 });

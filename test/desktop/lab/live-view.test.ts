@@ -1,13 +1,14 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import type { MemberStatus } from '../../../src/api/contract.ts';
+import type { ControlClient, MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { patienceMs, type DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
-/** The live view is open in Ana's app. */
+/** The live view is open in Ana's app. Bo and Chen are headless. */
 describe('the live view', { tags: 'linux' }, () => {
   const desktop = setUpDesktop({
     noOtherNote: 'the test compares the ends of the logs',
@@ -16,35 +17,52 @@ describe('the live view', { tags: 'linux' }, () => {
   const file = desktop.file('Leader crash.raftrec');
   const errors: string[] = [];
   let ana: DesktopApp;
-  let bo: DesktopApp;
-  let chen: DesktopApp;
+  let ownMember: ControlClient;
+  let bo: MemberProcess;
+  let chen: MemberProcess;
+  let note: string;
   let dee: DesktopApp;
   let atElection: Awaited<ReturnType<typeof shown>>;
 
   beforeAll(async () => {
-    [ana, bo, chen] = await Promise.all([desktop.start('Ana'), desktop.start('Bo'), desktop.start('Chen')]);
+    [ana, bo, chen] = await Promise.all([
+      desktop.start('Ana', '--no-mdns'),
+      desktop.members.start({ name: 'Bo' }),
+      desktop.members.start({ name: 'Chen' }),
+    ]);
     ana.page.on('pageerror', ({ message }) => errors.push(message));
     ana.page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
     await ana.createCluster('Design studio', 'Ana');
-    for (const app of [bo, chen]) {
-      await app.requestJoinNearby('Design studio', app.profile);
-      await ana.approve(app.profile);
-      await app.get('sidebar').waitFor();
+    ownMember = await ana.connectToMember();
+    const address = (await ownMember.call('status', {})).self.addresses[0]!;
+    for (const member of [bo, chen]) {
+      await member.call('requestJoin', { address });
+      await ana.approve(member.options.name);
+      await member.until('it is in', ({ phase }) => phase.type === 'member');
     }
-    await chen.createNote('Offsite in Lisbon');
+    note = await writeNote(chen, 'Offsite in Lisbon');
     await ana.get('nav-raft').click();
     await ana.get('cluster-standing').filter({ hasText: '3 voters' }).waitFor();
+    return () => ownMember.close();
   });
 
   const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: patienceMs, interval: 100 });
   const inRing = (name: string) => ana.get('lab-member').filter({ hasText: name });
 
-  async function expectStateOf(...apps: DesktopApp[]): Promise<void> {
+  /** Replaces the last `deleted` characters of the note. */
+  async function chenTypes(insert: string, deleted = 0): Promise<void> {
+    const { length } = (await chen.call('notes.read', { note, local: true })).text;
+    await chen.call('notes.edit', { note, splices: [{ from: length - deleted, to: length, insert }] });
+  }
+
+  /** Waits until the view agrees with Ana's member, and with these others. */
+  async function expectStateOf(...others: MemberProcess[]): Promise<void> {
     await eventually(async () => {
       const view = await shown(ana);
-      for (const app of apps) {
-        const { role, term, lastIndex, commitIndex } = (await statusOf(app)).cluster!;
-        expect(view[app.profile]).toEqual({ role, term, lastIndex });
+      for (const member of [ownMember, ...others]) {
+        const { self, cluster } = await member.call('status', {});
+        const { role, term, lastIndex, commitIndex } = cluster!;
+        expect(view[self.name]).toEqual({ role, term, lastIndex });
         expect(commitIndex).toBe(lastIndex);
       }
       expect(Object.values(view).filter(({ role }) => role === 'leader')).toHaveLength(1);
@@ -58,7 +76,7 @@ describe('the live view', { tags: 'linux' }, () => {
       await step('transfers leadership by keyboard, and shows changes in flight', async () => {
         // Retry, because a transfer is aborted after one election timeout, which may be too short on a busy machine.
         await eventually(async () => {
-          if ((await statusOf(bo)).cluster?.role === 'leader') return;
+          if ((await bo.now()).cluster?.role === 'leader') return;
           if (await ana.get('fault-menu').isVisible()) await ana.page.keyboard.press('Escape');
           await inRing('Bo').press('Enter');
           await ana.get('fault-transfer').press('Enter', { timeout: 5_000 });
@@ -66,32 +84,32 @@ describe('the live view', { tags: 'linux' }, () => {
         });
         // A busy window can pause for longer than a message is in flight, so Chen keeps typing while Ana watches.
         const typeAndLook = async (): Promise<number> => {
-          await chen.type('W');
-          await chen.page.keyboard.press('Backspace');
+          await chenTypes('W');
+          await chenTypes('', 1);
           return ana.page.locator('[data-testid=lab-message].change').count();
         };
         await expect.poll(typeAndLook).toBeGreaterThan(0);
-        await chen.type('We meet at the harbour');
+        await chenTypes('We meet at the harbour');
         await ana.get('log-row').filter({ hasText: 'Offsite in Lisbon: “' }).first().waitFor();
         // Each box has a label below its term.
         await ana.get('lab-log').locator('.command > text:not(.term)').first().waitFor();
-        await expectStateOf(ana, bo, chen);
+        await expectStateOf(bo, chen);
       });
 
       await step(
         "shows the leader's crash, the election and the restart, matching the members' own state",
         async () => {
-          await bo.kill();
-          await chen.type(' at nine');
+          await bo.end('SIGKILL');
+          await chenTypes(' at nine');
           await ana.untilCommitted('at nine');
-          await expectStateOf(ana, chen);
+          await expectStateOf(chen);
           const view = await shown(ana);
           expect(view['Bo']?.role).toBe('off');
           expect(view['Bo']?.term).toBeLessThan(view['Ana']!.term);
           expect(view['Bo']?.lastIndex).toBeLessThan(view['Ana']!.lastIndex);
           await ana.screenshot('live-crashed');
-          await bo.start();
-          await expectStateOf(ana, bo, chen);
+          bo = await desktop.members.restart(bo);
+          await expectStateOf(bo, chen);
           await ana.get('lab-sentence').filter({ hasText: 'leads. Everyone is up to date.' }).waitFor();
           await inRing('Bo').blur();
           await ana.screenshot('live');
@@ -105,19 +123,27 @@ describe('the live view', { tags: 'linux' }, () => {
         document.dispatchEvent(new Event('visibilitychange'))`);
         await setVisibility('hidden');
         const before = await shown(ana);
-        await chen.type(', all');
+        await chenTypes(', all');
         await ana.untilCommitted('nine, all');
         const committedAtMs = Date.now();
         await expect.poll(() => timeOf(ana)).toBeGreaterThan(committedAtMs);
         expect(await shown(ana)).toEqual(before);
         await setVisibility('visible');
-        await expectStateOf(ana, bo, chen);
+        await expectStateOf(bo, chen);
+      });
+
+      // The remaining steps need no animation, which a virtual display renders on the CPU.
+      await step('does not animate messages if the system prefers reduced motion', async () => {
+        await ana.page.emulateMedia({ reducedMotion: 'reduce' });
+        await chenTypes('!');
+        await ana.get('log-row').filter({ hasText: '“!”' }).waitFor();
+        expect(await ana.get('lab-message').count()).toBe(0);
       });
 
       await step('shows the state of a member, and real messages over time', async () => {
         await inRing('Bo').press('Enter');
         await eventually(async () => {
-          const { term } = (await statusOf(bo)).cluster!;
+          const { term } = (await bo.now()).cluster!;
           expect(await ana.page.locator('[data-fact=currentTerm]').innerText()).toBe(String(term));
         });
         await ana.page.keyboard.press('Escape');
@@ -133,7 +159,7 @@ describe('the live view', { tags: 'linux' }, () => {
           await ana.get('practice').waitFor();
           await ana.get('view-raft').click();
           await ana.get('live').waitFor();
-          await expectStateOf(ana, bo, chen);
+          await expectStateOf(bo, chen);
           await stepBackToElection(ana);
           atElection = await shown(ana);
           expect(atElection['Bo']?.lastIndex).toBeGreaterThan(0);
@@ -144,7 +170,7 @@ describe('the live view', { tags: 'linux' }, () => {
           await expect.poll(() => timeOf(ana)).toBeGreaterThan(electedAtMs);
           expect(await timeOf(ana)).toBeLessThan(electedAtMs + 10);
           await ana.get('live-now').press('Enter');
-          await expectStateOf(ana, bo, chen);
+          await expectStateOf(bo, chen);
         },
       );
 
@@ -162,13 +188,6 @@ describe('the live view', { tags: 'linux' }, () => {
         expect(await timeOf(ana)).toBeGreaterThan(leftAtMs);
         expect(await ana.get('lab-sentence').getAttribute('data-event')).toMatch(/appended|committed/);
         await ana.get('live-now').press('Enter');
-      });
-
-      await step('does not animate messages if the system prefers reduced motion', async () => {
-        await ana.page.emulateMedia({ reducedMotion: 'reduce' });
-        await chen.type('!');
-        await ana.get('log-row').filter({ hasText: '“!”' }).waitFor();
-        expect(await ana.get('lab-message').count()).toBe(0);
       });
 
       await step('saves a recording that contains no note text', async () => {
@@ -214,17 +233,12 @@ describe('the live view', { tags: 'linux' }, () => {
 
       await step('reconnects automatically', async () => {
         await ana.untilHere(3, 3);
-        await expectStateOf(ana, bo, chen);
+        await expectStateOf(bo, chen);
         expect(errors).toEqual([]);
       });
     },
   );
 });
-
-async function statusOf(app: DesktopApp): Promise<MemberStatus> {
-  const client = await app.connectToMember();
-  return client.call('status', {}).finally(() => client.close());
-}
 
 /** What the ring and the logs show, keyed by laptop name. */
 function shown(app: DesktopApp): Promise<Record<string, { role: string; term: number; lastIndex: number }>> {

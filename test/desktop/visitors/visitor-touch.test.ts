@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Locator } from 'playwright-core';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { MemberProcess } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
 import { editorView, lanAddress, type Phone } from '../support/phone.ts';
@@ -11,24 +11,24 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
   const desktop = setUpDesktop();
   const startPhone = setUpPhones();
 
-  async function startHost(): Promise<MemberProcess> {
-    const [ana] = await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]);
-    return ana!;
-  }
+  let ana: MemberProcess;
 
-  async function visit(host: MemberProcess, note?: string): Promise<Phone> {
+  beforeAll(async () => {
+    [ana] = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }])) as [MemberProcess];
+  });
+
+  async function visit(note?: string): Promise<Phone> {
     const scope = note === undefined ? ({ type: 'all' } as const) : ({ type: 'note', note } as const);
     const phone = await startPhone();
-    await phone.scan((await share(host, { scope, access: 'write' })).url, 'Mia');
+    await phone.scan((await share(ana, { scope, access: 'write' })).url, 'Mia');
     await phone.page.setViewportSize({ width: 320, height: 480 });
     return phone;
   }
 
   it('places the cursor as a mouse would', story, async () => {
-    const ana = await startHost();
     const table = '| What | Euros | Who |\n| --- | --- | --- |\n| Tent |  |  |\n| Gas |  |  |';
     const note = await addNote(ana, 'Costs', `> say *it*\n\n- one\n- two\n\n## The costs of our whole trip\n${table}`);
-    const mia = await visit(ana, note);
+    const mia = await visit(note);
     const cell = (row: number, column: number): Locator =>
       mia.page.locator('.cm-row').nth(row).locator('.cm-cell').nth(column);
 
@@ -84,15 +84,13 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
   });
 
   it('opens a comment when its passage is tapped', async () => {
-    const ana = await startHost();
-    const mia = await visit(ana, await addNote(ana, 'Packing', 'Bring {==some tea==}{>>Green?<<} along'));
+    const mia = await visit(await addNote(ana, 'Packing', 'Bring {==some tea==}{>>Green?<<} along'));
     await mia.page.locator('.cm-passage').tap();
     await mia.get('comment-sheet').getByText('Green?').waitFor();
   });
 
   it('keeps the cursor’s cell in view when a panel replaces the table buttons', async () => {
-    const ana = await startHost();
-    const mia = await visit(ana, await addNote(ana, 'Costs', `| What |\n| --- |\n| Tent |${'\n\nA day'.repeat(20)}`));
+    const mia = await visit(await addNote(ana, 'Costs', `| What |\n| --- |\n| Tent |${'\n\nA day'.repeat(20)}`));
     const cell = mia.page.locator('.cm-cell').filter({ hasText: 'What' });
     await cell.tap();
     const buttons = mia.page.getByRole('toolbar', { name: 'Rows and columns' });
@@ -106,9 +104,8 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
   });
 
   it('shows every button of the format bar and of Save a copy without scrolling', async () => {
-    const ana = await startHost();
     const note = await addNote(ana, 'Packing', 'Rope');
-    const mia = await visit(ana, note);
+    const mia = await visit(note);
     await mia.tapBehind('Rope');
     expect(await outOfReach(mia.get('keyboard-bar').getByRole('button'))).toEqual([]);
     await mia.get('bar-more').tap();
@@ -120,11 +117,10 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
   });
 
   it('goes back to the same place in a note and in the list', async () => {
-    const ana = await startHost();
     const lines = Array.from({ length: 60 }, (_, number) => `Day ${number}: [[Note 0]]`);
     const notes = [];
     for (let number = 0; number < 50; number += 1) notes.push(await addNote(ana, `Note ${number}`, lines.join('\n\n')));
-    const mia = await visit(ana);
+    const mia = await visit();
     const row = mia.get('note-item').filter({ hasText: 'Note 20' });
     const day = mia.line('Day 30:');
     await mia.get('note-item').first().waitFor();
@@ -149,9 +145,8 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
   });
 
   it('goes back from a footnote to the place that refers to it', async () => {
-    const ana = await startHost();
     const days = 'A day\n\n'.repeat(10);
-    const mia = await visit(ana, await addNote(ana, 'Plan', `${days}Tent[^1]\n\n${days.repeat(4)}[^1]: Borrowed`));
+    const mia = await visit(await addNote(ana, 'Plan', `${days}Tent[^1]\n\n${days.repeat(4)}[^1]: Borrowed`));
     await mia.line('Tent').scrollIntoViewIfNeeded();
     const { top } = await boxOf(mia.line('Tent'));
     await mia.line('Tent').locator('.cm-note-link').tap();
