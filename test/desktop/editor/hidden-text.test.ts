@@ -4,6 +4,7 @@ import { editedWords, type EditorSnapshot } from '../../renderer/editor/support/
 import { commonKeys, editAtRandom, type EditorUnderTest } from '../../renderer/editor/support/random-editing.ts';
 import type { ControlClient } from '../../support/members/harness.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import { isMac } from '../support/as-mac.ts';
 import { wordModifierKey, type DesktopApp } from '../support/desktop.ts';
@@ -287,7 +288,10 @@ describe('keys, clicks and input methods in a window', () => {
     await expect.poll(async () => (await editor.look()).selection.from).toBe('First line\n\nLast line'.length);
   });
 
-  const seeds = Array.from({ length: Number(process.env['RAFTPAD_RUNS'] ?? 4) }, (_, index) => fixedSeed(1) + index);
+  const seeds = Array.from(
+    { length: Number(process.env['RAFTPAD_RUNS'] ?? sampleSize(4)) },
+    (_, index) => fixedSeed(1) + index,
+  );
 
   it.each(seeds)('random editing never changes hidden text unintentionally (seed %i)', async (seed) => {
     expect(await editAtRandom(editor, seed, 15)).toBe(null);

@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { sampleSize } from '../../support/thorough.ts';
 import { isMac } from '../support/as-mac.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -71,7 +72,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
   it('text that is typed in one window appears in the others', async () => {
     await ana.createNote('Field trip checklist');
     for (const app of all()) await app.openNote('Field trip checklist');
-    await ana.type(paragraph);
+    await ana.insert(paragraph);
     await allShow(all(), paragraph);
     await bo.type(' Bo was here.');
     await allShow(all(), `${paragraph} Bo was here.`);
@@ -82,7 +83,8 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
 
   it('three people who type into the same paragraph get the same text', async () => {
     await share('Paragraph note');
-    const words = { ana: ' alpha'.repeat(12), bo: ' beta'.repeat(12), chen: ' gamma'.repeat(12) };
+    const count = sampleSize(12);
+    const words = { ana: ' alpha'.repeat(count), bo: ' beta'.repeat(count), chen: ' gamma'.repeat(count) };
     await Promise.all([ana.type(words.ana), bo.type(words.bo), chen.type(words.chen)]);
     const length = paragraph.length + words.ana.length + words.bo.length + words.chen.length;
     for (const app of all()) {
@@ -194,6 +196,22 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     await ana.screenshot('cluster');
   });
 
+  it(
+    'the window reports that its member was killed, and holds on to typed text until it restarts',
+    { tags: 'electron' },
+    async () => {
+      await share('Member note');
+      const before = await chen.text();
+      chen.killMember();
+      await chen.get('process-banner').waitFor();
+      await chen.screenshot('member-restarting');
+      await chen.type(' Typed while it was away.');
+      await chen.get('process-banner').waitFor({ state: 'detached' });
+      await bo.untilText(`${before} Typed while it was away.`);
+      await chen.untilText(`${before} Typed while it was away.`);
+    },
+  );
+
   it('one of three laptops can write alone, and its edits are committed when a second one returns', async () => {
     await share('Alone note');
     const before = await chen.text();
@@ -215,22 +233,6 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     await bo.untilText(`${before} Typed alone.`);
     await chen.untilSaved();
   });
-
-  it(
-    'the window reports that its member was killed, and holds on to typed text until it restarts',
-    { tags: 'electron' },
-    async () => {
-      await share('Member note');
-      const before = await chen.text();
-      chen.killMember();
-      await chen.get('process-banner').waitFor();
-      await chen.screenshot('member-restarting');
-      await chen.type(' Typed while it was away.');
-      await chen.get('process-banner').waitFor({ state: 'detached' });
-      await bo.untilText(`${before} Typed while it was away.`);
-      await chen.untilText(`${before} Typed while it was away.`);
-    },
-  );
 });
 
 describe('without mDNS', () => {

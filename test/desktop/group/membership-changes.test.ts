@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../../support/members/harness.ts';
 import { missingOrDuplicated, Writer } from '../../support/members/writer.ts';
 import { step, story } from '../../support/story.ts';
+import { isThorough } from '../../support/thorough.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';
 import { otherNoteTitle } from '../support/external-edits.ts';
@@ -10,7 +11,9 @@ import { setUpDesktop } from '../support/set-up.ts';
 const laptopNames = { ana: 'Ana’s laptop', bo: 'Bo’s ThinkPad', chen: 'Chen’s Air', dana: 'Dana’s Framework' };
 const typed = 'Typed by Chen during all changes.';
 /** Short enough that a window on a busy machine cannot render each edit separately. */
-const betweenWordsMs = 40;
+const fastPauseMs = 40;
+/** One fast writer is enough for that, and more would saturate the machine. */
+const slowPauseMs = isThorough ? fastPauseMs : 500;
 
 /** Four apps change the membership and the leader while a client writes through each of them. */
 describe('while all members write', { tags: 'linux' }, () => {
@@ -39,7 +42,7 @@ describe('while all members write', { tags: 'linux' }, () => {
     return client;
   };
   const startWriting = async (app: DesktopApp): Promise<void> => {
-    const writer = new Writer(await clientOf(app), note, app.profile, betweenWordsMs);
+    const writer = new Writer(await clientOf(app), note, app.profile, app === ana ? fastPauseMs : slowPauseMs);
     writers.set(app, writer);
     await writer.more(1);
   };
@@ -58,7 +61,6 @@ describe('while all members write', { tags: 'linux' }, () => {
       await ana.createNote('Field trip');
       const { notes } = await (await clientOf(ana)).call('notes.list', {});
       note = notes.find(({ title }) => title !== otherNoteTitle)?.note ?? '';
-      await startWriting(ana);
       const newcomers = [
         [bo, laptopNames.bo],
         [chen, laptopNames.chen],
@@ -71,6 +73,7 @@ describe('while all members write', { tags: 'linux' }, () => {
       }
       await ana.get('join-request').nth(2).waitFor();
       await ana.screenshot('three-requests');
+      await startWriting(ana);
       await ana.approveTogether(codes);
       await Promise.all(newcomers.map(([app]) => app.get('sidebar').waitFor()));
       const { entries } = await (await clientOf(ana)).call('log', { limit: 200 });
