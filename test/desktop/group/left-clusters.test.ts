@@ -28,7 +28,7 @@ describe('a laptop that was removed from its cluster', () => {
     await everyoneVotes([ana, bo], 3);
     await app.createNote('Packing list');
     await app.createNote('Field trip');
-    await app.type(shared);
+    await app.insert(shared);
   });
 
   it("keeps each cluster's notes until the user deletes them", story, async () => {

@@ -25,7 +25,7 @@ describe('after losing the majority', () => {
     await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
     await app.get('sidebar').waitFor();
     await app.createNote('Field trip');
-    await app.type('Shared before it happened.');
+    await app.insert('Shared before it happened.');
     await app.untilCommitted('Shared before it happened.');
   });
 

@@ -50,7 +50,7 @@ describe('one person with several laptops', () => {
     await step("her other laptop's edits are her own, and a suggestion on them reaches her", async () => {
       await travel.createNote('Packing');
       await desk.createNote('Minutes');
-      await desk.type('We meet on Monday.');
+      await desk.insert('We meet on Monday.');
       await travel.untilCommitted('We meet on Monday.');
       expect(await travel.get('unread').count()).toBe(0);
       await bo.untilCommitted('We meet on Monday.');
@@ -65,7 +65,7 @@ describe('one person with several laptops', () => {
 
     await step("See changes is offered for a colleague's edits, but not for her own", async () => {
       await desk.createNote('Route');
-      await desk.type('Up the hill');
+      await desk.insert('Up the hill');
       await travel.untilCommitted('Up the hill');
       const note = await noteCalled(travel, 'Route');
       const prepend = (app: DesktopApp, insert: string) =>

@@ -64,7 +64,7 @@ it('a day alone in a group of three brings no warning, and says what needs the o
     await bo.end('SIGKILL');
     await ana.untilHere(1, 3);
     await ana.createNote('Train');
-    await ana.type('Written on the train.');
+    await ana.insert('Written on the train.');
     await setRaftPanel(true);
     await ana.get('pending-mark').waitFor();
     await ana.page.locator('[data-testid=recovery-banner][data-type=lost]').waitFor();

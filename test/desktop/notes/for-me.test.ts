@@ -166,7 +166,7 @@ describe('a user in a team', () => {
       // Otherwise F6 would also stop at a notice left by an earlier test.
       await ana.reload();
       await ana.createNote('Call');
-      await ana.type('Beside a call');
+      await ana.insert('Beside a call');
       await ana.page.keyboard.press('F9');
       await ana.get('sidebar').waitFor({ state: 'hidden' });
       for (const part of ['nav-today', 'note-item', 'editor']) {

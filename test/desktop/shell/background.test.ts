@@ -69,7 +69,7 @@ describe('the app', () => {
     await boris.call('create', { clusterName: written.group, votes: 'shrink' });
     await app.join(boris, 'Anneke');
     await app.createNote(written.typed.title);
-    await app.type(written.typed.text);
+    await app.insert(written.typed.text);
   });
   afterAll(() => void releasePage.close());
 

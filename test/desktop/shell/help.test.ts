@@ -19,7 +19,7 @@ describe('commands and help', () => {
     app = await desktop.start('Help', '--no-mdns');
     await app.createCluster('Team', 'Ana');
     await app.createNote('Minutes');
-    await app.type(text);
+    await app.insert(text);
   });
 
   beforeEach(async () => {

@@ -9,6 +9,7 @@ import { step, story } from '../../support/story.ts';
 import { captureScreen, expectAccessible } from '../support/appearance.ts';
 import { addLanAddress, lanAddress, Phone } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';
+import { screenshot } from '../support/visits.ts';
 
 describe('a visitor whose phone has no WebSockets', { tags: ['browser', 'linux'] }, () => {
   const desktop = setUpDesktop();
@@ -40,8 +41,6 @@ describe('a visitor whose phone has no WebSockets', { tags: ['browser', 'linux']
     );
     await mia.page.setViewportSize({ width: 360, height: 740 });
 
-    const screenshot = ({ page }: Pick<Phone, 'page'>, name: string) =>
-      page.screenshot({ path: `test-results/screenshots/visitor-${name}.png` });
     async function choose(button: string, name: string, buffer: Buffer): Promise<void> {
       await mia.get('bar-photo').tap();
       const [chooser] = await Promise.all([mia.page.waitForEvent('filechooser'), mia.get(button).tap()]);
