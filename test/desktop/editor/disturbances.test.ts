@@ -11,7 +11,6 @@ import {
 import { png } from '../../support/members/images.ts';
 import { longTimeout, writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
-import { isThorough } from '../../support/thorough.ts';
 import { type DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';
 import { otherNoteTitle } from '../support/external-edits.ts';
@@ -188,17 +187,12 @@ async function disturb(state: UnfinishedState): Promise<void> {
     await untilDrawn(note, state);
     const before = await look();
     expect(before.focus).not.toBe('body');
-    const expectUndisturbed = async (): Promise<void> => {
-      await untilDrawn(note, state);
-      await expect.poll(look).toEqual(before);
-    };
     for (const [event, happen] of Object.entries(outsideEvents))
       await step(event, async () => {
         await happen(note);
-        // A disturbance lasts, so CI looks only once. The thorough run also names its cause.
-        if (isThorough) await expectUndisturbed();
+        await untilDrawn(note, state);
+        await expect.poll(look).toEqual(before);
       });
-    await expectUndisturbed();
     await finish?.(scene);
   } finally {
     await tidyUp(note);

@@ -288,10 +288,7 @@ describe('keys, clicks and input methods in a window', () => {
     await expect.poll(async () => (await editor.look()).selection.from).toBe('First line\n\nLast line'.length);
   });
 
-  const seeds = Array.from(
-    { length: Number(process.env['RAFTPAD_RUNS'] ?? sampleSize(4)) },
-    (_, index) => fixedSeed(1) + index,
-  );
+  const seeds = Array.from({ length: sampleSize(10) }, (_, index) => fixedSeed(1) + index);
 
   it.each(seeds)('random editing never changes hidden text unintentionally (seed %i)', async (seed) => {
     expect(await editAtRandom(editor, seed, 15)).toBe(null);

@@ -1,5 +1,4 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { sampleSize } from '../../support/thorough.ts';
 import { isMac } from '../support/as-mac.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -83,8 +82,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
 
   it('three people who type into the same paragraph get the same text', async () => {
     await share('Paragraph note');
-    const count = sampleSize(12);
-    const words = { ana: ' alpha'.repeat(count), bo: ' beta'.repeat(count), chen: ' gamma'.repeat(count) };
+    const words = { ana: ' alpha'.repeat(12), bo: ' beta'.repeat(12), chen: ' gamma'.repeat(12) };
     await Promise.all([ana.type(words.ana), bo.type(words.bo), chen.type(words.chen)]);
     const length = paragraph.length + words.ana.length + words.bo.length + words.chen.length;
     for (const app of all()) {

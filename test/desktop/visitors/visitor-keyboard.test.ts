@@ -3,6 +3,7 @@ import { commonEnds } from '../../../src/notes/text/common-ends.ts';
 import { editAtRandom } from '../../renderer/editor/support/random-editing.ts';
 import type { MemberProcess } from '../../support/members/harness.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
+import { sampleSize } from '../../support/thorough.ts';
 import { step, story } from '../../support/story.ts';
 import { PhoneEditor } from '../support/phone-editor.ts';
 import { editorView, lanAddress, type Phone } from '../support/phone.ts';
@@ -242,7 +243,7 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
     });
   });
 
-  const seeds = Array.from({ length: Number(process.env['RAFTPAD_RUNS'] ?? 1) }, (_, index) => fixedSeed(1) + index);
+  const seeds = Array.from({ length: sampleSize(3) }, (_, index) => fixedSeed(1) + index);
 
   it.each(seeds)('never changes hidden text unintentionally during random editing (seed %i)', async (seed) => {
     const { mia, editor } = await visit();
