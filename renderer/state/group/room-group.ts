@@ -9,28 +9,27 @@ interface RoomGroupWindow {
   readonly groups: Pick<GroupsState, 'shown' | 'start' | 'memberOf'>;
 }
 
-/** A new group for a room. It gets copies of the current group's notes, and so none of their past. */
-export class RoomGroup {
-  readonly #window: RoomGroupWindow;
-  /** Kept after a failure, so that trying again does not start a second group. */
-  #folder: GroupFolder | null = null;
-
-  constructor(window: RoomGroupWindow) {
-    this.#window = window;
-  }
-
-  /** Throws MemberError. The group only starts once the notes and their attachments have proved readable. */
-  async start(names: { clusterName: string; name: string }, notes: readonly string[]): Promise<GroupFolder> {
-    const { connection, shell, groups } = this.#window;
-    const started = async (): Promise<GroupFolder> => (this.#folder ??= await groups.start(names));
-    const source: CopySource = {
-      member: connection,
-      pathOf: async (name) => shell.shareAttachment({ name, from: groups.shown, folder: await started() }),
-    };
-    const target: CopyTarget = {
-      call: async (method, params) => groups.memberOf(await started()).call(method, params),
-    };
-    await copyNotes(notes, source, target);
-    return await started();
-  }
+/**
+ * Starts a group for a room with copies of the current group's notes, and so with none of their past. The group only
+ * starts once the notes and their attachments have proved readable. If copying fails after that, the group must not be
+ * used for another attempt: it still holds the partial copies and their attachments.
+ *
+ * @throws MemberError
+ */
+export async function startRoomGroup(
+  { connection, shell, groups }: RoomGroupWindow,
+  names: { clusterName: string; name: string },
+  notes: readonly string[],
+): Promise<GroupFolder> {
+  let starting: Promise<GroupFolder> | undefined;
+  const started = (): Promise<GroupFolder> => (starting ??= groups.start(names));
+  const source: CopySource = {
+    member: connection,
+    pathOf: async (name) => shell.shareAttachment({ name, from: groups.shown, folder: await started() }),
+  };
+  const target: CopyTarget = {
+    call: async (method, params) => groups.memberOf(await started()).call(method, params),
+  };
+  await copyNotes(notes, source, target);
+  return await started();
 }

@@ -1,7 +1,9 @@
 /** A guest's laptop stores the group's whole state and log, so whatever these still hold of the past, the guest has too. */
+import { untitledTitles } from '../../api/shared/untitled.ts';
 import { walkRevisions } from '../../notes/revisions/versions.ts';
 import type { NoteView } from '../../notes/state/note.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import { onlyInserts } from '../../notes/text/change-json.ts';
 import { limits } from '../../notes/types.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
@@ -17,7 +19,7 @@ interface GroupPastParts {
   readonly consensus: Pick<NotesConsensus, 'read'>;
 }
 
-/** Whether the applied state has a note in the bin, deleted text or a former title. */
+/** Whether the applied state may have a note in the bin, deleted text or a former title. */
 export async function hasPast({ clock, notes }: Pick<GroupPastParts, 'clock' | 'notes'>): Promise<boolean> {
   return (await runInSlices(clock, findPast(notes), sliceMs, {})) === true;
 }
@@ -31,7 +33,7 @@ export async function requireNoPast(parts: GroupPastParts, timeoutMs: number): P
   if (await hasPast(parts))
     throw new ApiError(
       'has-past',
-      'This group has deleted text, notes in the bin or former titles, and a guest’s laptop would store them. No invite ' +
+      'This group may have deleted text, notes in the bin or former titles, and a guest’s laptop would store them. No invite ' +
         'was created. Start a new group with copies of the notes, or set `sharePast` to true.',
     );
   if (flushed.includes(false))
@@ -47,9 +49,10 @@ function* findPast(notes: GroupPastParts['notes']): Generator<void, boolean> {
   return notes.deletedNotes().length > 0;
 }
 
-/** A title is saved while it is being typed, and its beginning tells nothing new. A full list may have dropped any title. */
+/** The title that a new note starts with tells nothing. A full list may have dropped any title. */
 function hasFormerTitle({ title, titles }: NoteView): boolean {
-  return titles.length >= limits.titles || titles.some((former) => !title.includes(former.title));
+  const harmless = [title, '', ...Object.values(untitledTitles)];
+  return titles.length >= limits.titles || titles.some((former) => !harmless.includes(former.title));
 }
 
 /** What a note has dropped of its versions or edits may still be in the log, so that counts too. */
@@ -60,5 +63,5 @@ function hasDeletedText(note: NoteView): boolean {
     if (revision.reverse.splices.some(({ insert }) => insert !== '')) return true;
   // Text that was typed and soon deleted is in no version, but the recent edits have it.
   const edits = note.history(0);
-  return edits === null || edits.some(({ changes }) => changes.some((part) => Array.isArray(part) && part[0] > 0));
+  return edits === null || edits.some(({ changes }) => !onlyInserts(changes));
 }

@@ -66,7 +66,7 @@ describe('a room', () => {
       await own.call('notes.rename', { note: marks, title: 'Results' });
       own.close();
       await app.get('make-invite').press('Enter');
-      await app.get('room-new-group').filter({ hasText: 'This group has deleted text' }).waitFor();
+      await app.get('room-new-group').filter({ hasText: 'This group may have deleted text' }).waitFor();
       await app.get('invite-to-this-group').press('Enter');
       await app.get('past-warning').waitFor();
       await checkScreen(app, 'observers-with-past');

@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import { copyNotes } from '../../../renderer/state/group/copy-notes.ts';
+import { startRoomGroup } from '../../../renderer/state/group/room-group.ts';
 import type { Member } from '../../../renderer/client/rpc.ts';
+import { notesEn } from '../../../renderer/i18n/en/notes.ts';
+import { notesZhCN } from '../../../renderer/i18n/zh-CN/notes.ts';
+import { groupFolders, type GroupFolder } from '../../../src/api/shell/groups.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';
 import { notesOn, SplitGroup } from '../rejoin/split-group.ts';
@@ -30,6 +34,8 @@ const pasts: Readonly<Record<string, (exam: Exam) => Promise<unknown>>> = {
   'a resolved comment': ({ group, ana, note }) => group.replace(ana, note, thread, 'quorum'),
   'a note in the bin': ({ group, ana, note }) => group.call(ana, 'notes.delete', { note }),
   'a former title': ({ group, ana, note }) => group.call(ana, 'notes.rename', { note, title: 'Quiz' }),
+  'a former title that is part of the current one': ({ group, ana, note }) =>
+    group.call(ana, 'notes.rename', { note, title: 'Exam? No' }),
 };
 
 it.each(Object.entries(pasts))('a room is invited to a group with %s only on request', async (_what, leavePast) => {
@@ -47,11 +53,12 @@ it.each(Object.entries(pasts))('a room is invited to a group with %s only on req
   expect(notesOn(ana).invites()).toHaveLength(2);
 });
 
-it('added text, a title that was saved while it was typed, and an erased note are no past', async () => {
+it('added text, the title that a new note starts with, and an erased note are no past', async () => {
   const { group, ana, note } = await exam();
   await group.office.time.pass(pauseMs);
   await group.replace(ana, note, '', 'Good luck\n');
-  await group.call(ana, 'notes.rename', { note, title: 'Exam in May' });
+  for (const untitled of ['', notesEn.notes.untitled, notesZhCN.notes.untitled])
+    await group.call(ana, 'notes.rename', { note: await group.create(ana, untitled, ''), title: 'Quiz' });
   await group.purge(ana, await group.create(ana, 'Grades', 'Secret'));
   expect(await group.call(ana, 'previewRoom', {})).toEqual({ hasPast: false });
   await group.call(ana, 'createInvite', { room: true });
@@ -100,4 +107,41 @@ it('the guest of a group that was started with copies receives none of the past'
   expect(logOn(ana)).toContain('Secret');
   expect(logOn(guest)).toContain('What is a quorum?');
   expect(logOn(guest)).not.toContain('Secret');
+});
+
+it('a new group whose copying has failed is not used for the next attempt', async () => {
+  const { group, ana, note } = await exam();
+  const marks = await group.create(ana, 'Marks', 'Secret');
+  const hosts = [await group.addLaptop(), await group.addLaptop()];
+  const hostOf = (folder: GroupFolder): Laptop => hosts[groupFolders.indexOf(folder)]!;
+  let started = 0;
+  let isDiskFull = true;
+  const app: Parameters<typeof startRoomGroup>[0] = {
+    connection: { call: (method, params) => ana.call(method, params) },
+    shell: { shareAttachment: () => Promise.reject(new Error('no attachments')) },
+    groups: {
+      shown: groupFolders[2],
+      async start({ clusterName }) {
+        const folder = groupFolders[started++]!;
+        await hostOf(folder).call('create', { clusterName });
+        return folder;
+      },
+      memberOf: (folder) => ({
+        call: (method, params) =>
+          isDiskFull && method === 'notes.edit'
+            ? Promise.reject(new Error('full'))
+            : hostOf(folder).call(method, params),
+      }),
+    },
+  };
+  const attempt = (clusterName: string, notes: string[]) =>
+    group.office.time.finish(startRoomGroup(app, { clusterName, name: 'Ana' }, notes));
+
+  await expect(attempt('Class', [note, marks])).rejects.toThrow('full');
+  isDiskFull = false;
+  const host = hostOf(await attempt('Lecture', [note]));
+  expect(host.member.status().cluster?.name).toBe('Lecture');
+  expect((await group.call(host, 'notes.list', {})).notes).toMatchObject([{ title: 'Exam' }]);
+  expect((await group.call(host, 'bin.list', {})).notes).toEqual([]);
+  await group.call(host, 'createInvite', { room: true });
 });

@@ -5,7 +5,7 @@
   import { withoutIsolation } from '../../../../src/api/shared/isolation.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { RoomGroup } from '../../../state/group/room-group.ts';
+  import { startRoomGroup } from '../../../state/group/room-group.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import Failure from '../../../ui/feedback/Failure.svelte';
   import RoomNotes from './RoomNotes.svelte';
@@ -20,17 +20,16 @@
   const app = useApp();
   const t = $derived(i18n.messages.invite.room);
   const starting = new Action();
-  const group = new RoomGroup(app);
   const ticked = new SvelteSet<string>();
   const maxNameLength = 80;
   let name = $state(untrack(() => withoutIsolation(t.newGroup.suggestedName(groupName)).slice(0, maxNameLength)));
   const notes = $derived(app.notes.notes ?? []);
   /** Someone may delete a ticked note. */
   const chosen = $derived(notes.flatMap(({ note }) => (ticked.has(note) ? note : [])));
-  const isFull = $derived(app.groups.free === null && !starting.busy && starting.failure === null);
+  const isFull = $derived(app.groups.free === null && !starting.busy);
 
   async function start(): Promise<void> {
-    const started = group.start({ clusterName: name.trim(), name: app.member.status?.self.name ?? '' }, chosen);
+    const started = startRoomGroup(app, { clusterName: name.trim(), name: app.member.status?.self.name ?? '' }, chosen);
     await app.groups.holdSwitchFor(started.then(() => undefined));
     await app.closing.switchTo(await started, { type: 'room' });
   }
