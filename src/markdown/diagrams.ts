@@ -3,8 +3,8 @@ import type { SyntaxNode } from '@lezer/common';
 import type { TextRange } from '../notes/text/text-range.ts';
 import type { ParsedNote } from './parsed-note.ts';
 
-/** Mermaid's comments count as remarks. `%%{` begins a directive instead. */
-const remarkLine = /^[ \t]*%%(?!\{).*/gm;
+/** A remark runs from `%%` to the end of its line. The group captures a directive instead, which may span lines. */
+const remarkOrDirective = /(?<![ \t])[ \t]*%%(?:(\{(?:(?!%%)[^])*\}%%)|.*)/g;
 
 /** Returns a diagram's source without any enclosing quote or list markers, or null if the node is not a diagram. */
 export function diagramSourceOf(node: SyntaxNode, note: ParsedNote): string | null {
@@ -15,20 +15,28 @@ export function diagramSourceOf(node: SyntaxNode, note: ParsedNote): string | nu
   return source.trim() === '' ? null : source;
 }
 
-/** For an export that shows a diagram's source. */
-export const withoutDiagramRemarks = (source: string): string => source.replace(remarkLine, '');
+/** Keeps the line breaks, so that Mermaid's line numbers stay right. */
+export const withoutDiagramRemarks = (source: string): string =>
+  source.replace(remarkOrDirective, (match, directive?: string) => (directive === undefined ? '' : match));
+
+/** `diagram` is a code block for which `diagramSourceOf` returns a source. */
+export function remarksOfDiagram(diagram: SyntaxNode, note: ParsedNote): TextRange[] {
+  const lines = diagram.getChildren('CodeText');
+  const from = lines[0]?.from ?? 0;
+  const found = note.slice(from, lines.at(-1)?.to ?? 0).matchAll(remarkOrDirective);
+  return [...found].flatMap(({ 0: remark, 1: directive, index }) =>
+    directive === undefined ? { from: from + index, to: from + index + remark.length } : [],
+  );
+}
 
 export function diagramRemarksIn(note: ParsedNote): TextRange[] {
-  const remarks: TextRange[] = [];
+  const diagrams: SyntaxNode[] = [];
   note.tree.iterate({
     enter({ name, node }) {
-      if (name !== 'FencedCode' || diagramSourceOf(node, note) === null) return;
-      for (const code of node.getChildren('CodeText'))
-        for (const { 0: remark, index } of note.textOf(code).matchAll(remarkLine))
-          remarks.push({ from: code.from + index, to: code.from + index + remark.length });
+      if (name === 'FencedCode' && diagramSourceOf(node, note) !== null) diagrams.push(node);
     },
   });
-  return remarks;
+  return diagrams.flatMap((diagram) => remarksOfDiagram(diagram, note));
 }
 
 export function diagramSourcesIn(note: ParsedNote): string[] {

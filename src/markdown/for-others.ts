@@ -6,7 +6,7 @@ import type { TextRange } from '../notes/text/text-range.ts';
 import { diagramRemarksIn } from './diagrams.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
 import { ParsedNote } from './parsed-note.ts';
-import { findComments, readRemarks, titleBeforeRemark, union } from './remarks.ts';
+import { earliest, findComments, readRemarks, suggestsRemark, titleWithoutRemarks, union } from './remarks.ts';
 
 interface TitledText {
   readonly title: string;
@@ -18,40 +18,57 @@ export interface NoteForOthers extends TitledText {
   readonly hadRemarks: boolean;
   /** Suggestions count as comments. */
   readonly hadComments: boolean;
-  /** The line with `Remarks.unclearAt`. Unless it is null, `text` may still have a remark, or lack ordinary words. */
+  /** The first line with an unpaired mark. Unless it is null, `text` may still have a remark or comment, or lack ordinary words. */
   readonly unclearLine: number | null;
 }
 
 /** Keeps commented passages in their current wording. Yields after each block. */
 export function* noteForOthers({ title, text }: TitledText): Generator<void, NoteForOthers> {
-  const { ranges, unclearAt } = yield* readRemarks(text);
+  const remarks = yield* readRemarks(text);
   const mayHaveDiagramRemarks = text.includes('%%') && /mermaid/i.test(text);
-  const remarks = mayHaveDiagramRemarks ? [...ranges, ...diagramRemarksIn(yield* ParsedNote.inSteps(text))] : ranges;
+  const inDiagrams = mayHaveDiagramRemarks ? diagramRemarksIn(yield* ParsedNote.inSteps(text)) : [];
   const comments = yield* findComments(text);
+  const unclearAt = earliest([remarks.unclearAt, comments.unclearAt].filter((position) => position !== null));
+  const shownTitle = titleWithoutRemarks(title);
   return {
-    title: titleBeforeRemark(title),
-    text: without(text, [...remarks, ...comments]),
-    hadRemarks: remarks.length > 0 || titleBeforeRemark(title) !== title,
-    hadComments: comments.length > 0,
+    title: shownTitle,
+    text: without(text, [...remarks.ranges, ...inDiagrams, ...comments.ranges]),
+    hadRemarks: remarks.ranges.length > 0 || inDiagrams.length > 0 || shownTitle !== title,
+    hadComments: comments.ranges.length > 0,
     unclearLine: unclearAt === null ? null : text.slice(0, unclearAt).split('\n').length,
   };
 }
 
+interface DocumentNote {
+  readonly parsed: ParsedNote;
+  /** One entry for each remark or comment that `parsed` lacks. */
+  readonly removed: readonly ('remarks' | 'comments')[];
+}
+
 /**
  * Parses a note for HTML or Word, which leave out remarks and comments by their nodes. Removes those that have none:
- * remarks in properties and, unless `keepsComments`, comments whose paragraph has become code or a formula.
+ * remarks in properties, and comments whose paragraph has become code or a formula. With `keepsComments`, such a
+ * comment stays unless it suggests a remark.
  */
-export function parseForDocument(text: string, keepsComments: boolean): ParsedNote {
+export function parseForDocument(text: string, keepsComments: boolean): DocumentNote {
   const note = ParsedNote.of(text);
   const properties = frontMatterOf(text);
   // Valid properties are left out whole.
   const remarks = properties?.syntax === 'broken' ? runToCompletion(readRemarks(properties.source)).ranges : [];
-  const comments = (keepsComments ? [] : criticMarksIn(text)).filter(
+  const comments = criticMarksIn(text).filter(
     ({ from, source }) =>
-      readComment(source).signature !== null && note.tree.resolveInner(from, 1).name !== 'CriticComment',
+      readComment(source).signature !== null &&
+      note.tree.resolveInner(from, 1).name !== 'CriticComment' &&
+      (!keepsComments || runToCompletion(suggestsRemark(source))),
   );
   const unparsed = [...remarks, ...comments];
-  return unparsed.length === 0 ? note : ParsedNote.of(without(text, unparsed));
+  return {
+    parsed: unparsed.length === 0 ? note : ParsedNote.of(without(text, unparsed)),
+    removed: [
+      ...remarks.map(() => 'remarks' as const),
+      ...comments.map(() => (keepsComments ? 'remarks' : 'comments')),
+    ],
+  };
 }
 
 /** Deletes ranges. One that fills its lines takes its line break along, because an empty line would split a list or a table. */

@@ -3,8 +3,10 @@ import { attachmentsIn, isImageName, typeOfAttachment } from '../api/attachments
 import type { ImageLine } from '../api/attachments/images.ts';
 import type { Method, Params, Results } from '../api/contract.ts';
 import { countWarnings, isUnsettled, type UnsettledNote } from '../api/import-export/open-questions.ts';
+import { noteForOthers } from '../markdown/for-others.ts';
 import { openQuestionsIn } from '../markdown/open-questions.ts';
-import { titleBeforeRemark, unclearLineOf } from '../markdown/remarks.ts';
+import { titleWithoutRemarks } from '../markdown/remarks.ts';
+import { runToCompletion } from '../notes/text/run-to-completion.ts';
 import { TooLargeForWordError, wordLimits, type WordNote, type WordPicture, type WordSource } from './types.ts';
 
 interface MemberWithNotes {
@@ -35,7 +37,8 @@ export async function readNotesToExport(
     if (read === null) continue;
     characters += read.text.length;
     if (characters > wordLimits.characters) throw new TooLargeForWordError();
-    notes.push({ note, title: titleBeforeRemark(read.title) || untitled, text: read.text });
+    const title = titleWithoutRemarks(read.title);
+    notes.push({ note, title: title || untitled, text: read.text, hadTitleRemark: title !== read.title });
     questions.push({
       note,
       title: read.title,
@@ -47,10 +50,10 @@ export async function readNotesToExport(
   return { notes, links, unsettled: questions.filter(isUnsettled) };
 }
 
-/** Returns where a file would include text that may be meant as a remark. */
-export function unclearPlaces(notes: readonly WordNote[]): (Omit<WordNote, 'text'> & { readonly line: number })[] {
+/** Returns where a file would include text that may be meant as a remark or comment. */
+export function unclearPlaces(notes: readonly WordNote[]): Readonly<{ note: string; title: string; line: number }>[] {
   return notes.flatMap(({ note, title, text }) => {
-    const line = unclearLineOf(text);
+    const line = runToCompletion(noteForOthers({ title, text })).unclearLine;
     return line === null ? [] : { note, title, line };
   });
 }

@@ -5,6 +5,8 @@ import type { LinkTable } from '../text/link-owners.ts';
 export interface WordNote {
   readonly note: string;
   readonly title: string;
+  /** Whether a remark was removed from `title`. */
+  readonly hadTitleRemark?: boolean;
   readonly text: string;
 }
 

@@ -25,7 +25,7 @@ import { colours, pageOf, styleIds, styles } from './writer/styles.ts';
 
 /** Each note begins on a new page. Several notes get a list of their titles first. Throws TooLargeForWordError. */
 export async function buildWordFile(source: WordSource): Promise<WordFile> {
-  const notes = source.notes.map((note) => ({ ...note, parsed: parseForDocument(note.text, source.hasComments) }));
+  const notes = source.notes.map((note) => ({ ...note, ...parseForDocument(note.text, source.hasComments) }));
   const losses = new LossTally();
   const links = new DocumentLinks(notes, source.links);
   const annotations = new DocumentAnnotations();
@@ -36,8 +36,10 @@ export async function buildWordFile(source: WordSource): Promise<WordFile> {
   const pictures = new DocumentPictures(source, size);
 
   const contents = notes.length === 1 ? [] : contentsOf(source, links);
-  const bodies = notes.flatMap(({ parsed, ...note }) => {
+  const bodies = notes.flatMap(({ parsed, removed, ...note }) => {
     const lose = (kind: WordLossKind): void => losses.add(kind, note);
+    for (const kind of removed) lose(kind);
+    if (note.hadTitleRemark) lose('remarks');
     const ownFootnotes = footnotes.within(parsed);
     const scope = {
       note: parsed,

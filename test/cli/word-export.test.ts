@@ -68,11 +68,13 @@ describe('raftpad export', () => {
     await shelf.call('notes.delete', { note });
   });
 
-  it('leaves a title’s remark out of a Word file and its name', async () => {
-    const note = await writeNote(shelf, 'Quote %%go down to 700%%', 'Price');
-    expect((await toWord(folder, '--note', note)).stdout).toBe(`${path.join(folder, 'Quote.docx')}\n`);
-    const parts = await partsAt('Quote.docx');
-    expect(parts['word/document.xml']).toContain('>Quote<');
+  it('leaves a title’s remark out of a Word file and its name, and says so', async () => {
+    const note = await writeNote(shelf, 'Quote %%go down to 700%% 2', 'Price');
+    const { stdout, stderr } = await toWord(folder, '--note', note);
+    expect(stdout).toBe(`${path.join(folder, 'Quote 2.docx')}\n`);
+    expect(stderr).toContain('1 × hidden remarks');
+    const parts = await partsAt('Quote 2.docx');
+    expect(parts['word/document.xml']).toContain('>Quote 2<');
     expect(JSON.stringify(parts)).not.toContain('go down');
     await shelf.call('notes.delete', { note });
   });

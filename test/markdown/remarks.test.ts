@@ -21,6 +21,10 @@ function* findRemarks(text: string) {
   return (yield* readRemarks(text)).ranges;
 }
 
+function* commentRanges(text: string) {
+  return (yield* findComments(text)).ranges;
+}
+
 describe('remarks', () => {
   it.each([
     ['are found in text', 'a ‹%%b%%› c ‹<!-- d -->› e'],
@@ -73,5 +77,5 @@ describe('comments', () => {
     ['are found with the marks of their passage', `a ‹{==›b‹==}${comment('c')}{>>d<<}› e`],
     ['hide the rest of their paragraph until they are closed', 'a ‹{>>b›\n\nc'],
     ['are found in code if they are signed', `\`\`\`\na‹${comment('b')}› {>>example<<}\n\`\`\``],
-  ])('%s', (_claim, marked) => expectRanges(findComments, marked));
+  ])('%s', (_claim, marked) => expectRanges(commentRanges, marked));
 });

@@ -2,7 +2,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { noteAtAddress, openableUrlAt } from '../../../src/markdown/addresses.ts';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
-import { diagramSourceOf } from '../../../src/markdown/diagrams.ts';
+import { diagramSourceOf, remarksOfDiagram } from '../../../src/markdown/diagrams.ts';
 import { showsProperties } from '../../../src/markdown/exported-parts.ts';
 import { footnoteNumberOf } from '../../../src/markdown/footnote-numbers.ts';
 import { hiddenMarksOf, type HiddenMark } from '../../../src/markdown/hidden-marks.ts';
@@ -148,7 +148,7 @@ function aroundCode(block: SyntaxNode, part: SelectedPart): HiddenMark[] {
   return [
     ...matches(before, /(?<=^|\S\s)\s+$/g),
     ...subtractRanges(block, code).flatMap((gap) => matches(gap, /.+/g)),
-    ...(isDiagram ? code.flatMap((text) => matches(text, /^[ \t]*%%(?!\{).*/gm)) : []),
+    ...(isDiagram ? remarksOfDiagram(block, note).map((remark) => replaced(remark)) : []),
   ];
 }
 

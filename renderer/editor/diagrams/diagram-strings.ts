@@ -1,4 +1,5 @@
 import { withoutIsolation } from '../../../src/api/shared/isolation.ts';
+import { withoutDiagramRemarks } from '../../../src/markdown/diagrams.ts';
 import type { DiagramProblem } from './drawing.ts';
 
 export interface DiagramStrings {
@@ -17,5 +18,5 @@ export function describeDiagramProblem(problem: DiagramProblem, words: DiagramSt
 
 /** Strips Mermaid's `%%` comments, which must stay out of exported pages just like a note's remarks. */
 export function descriptionOf(source: string, words: DiagramStrings): string {
-  return withoutIsolation(words.description(source.replace(/%%.*/g, '').trim()));
+  return withoutIsolation(words.description(withoutDiagramRemarks(source).trim()));
 }

@@ -30,7 +30,7 @@ export interface WordRequest {
 const ending = '.docx';
 const maxNamedNotes = 3;
 const unclearWarning =
-  'A remark’s mark or a code fence has no partner, so the file may include text that was meant as a remark:';
+  'A remark’s or comment’s mark, or a code fence, has no partner, so the file may include text that was meant as a remark or comment:';
 
 const lossWords: Readonly<Record<WordLossKind, string>> = {
   'missing-pictures': 'images that this member has not received: left out',

@@ -65,7 +65,7 @@ function unclearRemarksError(unclear: readonly ExportedText<SourceNote>[]): ApiE
   if (unclear.length > maxNamedPlaces) places.push(`${unclear.length - maxNamedPlaces} more`);
   return new ApiError(
     'unclear-remarks',
-    'A remark’s mark or a code fence has no partner, so the export could include part of a remark, or leave out ' +
-      `ordinary text. Check ${places.join('; ')}.`,
+    'A remark’s or comment’s mark, or a code fence, has no partner, so the export could include part of a remark or ' +
+      `comment, or leave out ordinary text. Check ${places.join('; ')}.`,
   );
 }

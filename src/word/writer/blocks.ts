@@ -204,12 +204,12 @@ class BlockWriter {
   #code(node: SyntaxNode): void {
     const { note, pictures, size, lose } = this.#scope;
     const source = diagramSourceOf(node, note);
+    if (source !== null && withoutDiagramRemarks(source) !== source) lose('remarks');
     const diagram = source === null ? null : pictures.diagram(source, textWidthTwips - this.#around.indent);
     if (diagram !== null) return this.#add('ltr', [diagram], { alignment: 'center' });
     if (source !== null) lose('diagrams');
     const { label, code: whole } = codeOf(node, note);
     const code = source === null ? whole : withoutDiagramRemarks(whole);
-    if (code !== whole) lose('remarks');
     const head = label === '' ? [] : textRuns(`${label}\n`, { style: styleIds.small }, 'ltr');
     const runs = [...head, ...textRuns(code, {}, 'ltr')];
     size.addElements(runs.length);

@@ -81,6 +81,7 @@ describe('the plain text on the clipboard', () => {
       ['a\n\n    b\n      c', 'a\n\nb\n  c'],
       ['`a\\_b` $x_1$\n\n$$\ny^2\n$$', 'a\\_b x_1\n\ny^2'],
       ['```mermaid\npie\n  %% secret\n  "a": 1\n```', 'pie\n  "a": 1'],
+      ['```mermaid\npie %% secret\n  "a": 1\n```', 'pie\n  "a": 1'],
       ['‸a\n```mermaid\npie\n%% secret\n"b": 1‸\n```', 'a\npie\n"b": 1'],
     ],
     tables: [

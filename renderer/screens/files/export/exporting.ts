@@ -2,7 +2,7 @@
 import { countWarnings, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
 import { noteForOthers, type NoteForOthers } from '../../../../src/markdown/for-others.ts';
 import { openQuestionsIn } from '../../../../src/markdown/open-questions.ts';
-import { titleBeforeRemark } from '../../../../src/markdown/remarks.ts';
+import { titleWithoutRemarks } from '../../../../src/markdown/remarks.ts';
 import { runToCompletion } from '../../../../src/notes/text/run-to-completion.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import { linkLookup } from '../../../../src/text/link-owners.ts';
@@ -115,7 +115,7 @@ export async function checkNotes(
 export function exportTitle(app: AppState, chosen: readonly string[] | null): string {
   const [only] = chosen?.length === 1 ? chosen : [];
   const title = (only === undefined ? app.member.cluster?.name : app.notes.find(only)?.title) ?? '';
-  return (only === undefined ? title : titleBeforeRemark(title)) || i18n.messages.notes.untitled;
+  return (only === undefined ? title : titleWithoutRemarks(title)) || i18n.messages.notes.untitled;
 }
 
 const allNotes = (app: AppState): string[] => app.notes.notes?.map(({ note }) => note) ?? [];

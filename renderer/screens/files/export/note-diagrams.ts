@@ -1,4 +1,4 @@
-import { diagramSourcesIn } from '../../../../src/markdown/diagrams.ts';
+import { diagramSourcesIn, withoutDiagramRemarks } from '../../../../src/markdown/diagrams.ts';
 import { escapeHtml } from '../../../../src/markdown/html.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import {
@@ -24,8 +24,11 @@ export class NoteDiagrams {
   async drawAllIn(text: string, signal?: AbortSignal): Promise<void> {
     this.#drawings.clear();
     if (!/mermaid/i.test(text)) return;
-    for (const source of diagramSourcesIn(ParsedNote.of(text)))
-      this.#drawings.set(source, await this.#painter.draw({ source, scheme: 'light' }, signal));
+    for (const source of diagramSourcesIn(ParsedNote.of(text))) {
+      // Mermaid may draw a remark that follows other text, or quote it in an error.
+      const drawing = await this.#painter.draw({ source: withoutDiagramRemarks(source), scheme: 'light' }, signal);
+      this.#drawings.set(source, drawing);
+    }
   }
 
   /** `code` is the source as HTML, which is shown if the diagram could not be drawn. */

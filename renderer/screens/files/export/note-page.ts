@@ -69,7 +69,7 @@ export class NotePage {
   /** Without `commentWords`, the comments are left out. */
   add({ note, title }: TitledNote, text: string, commentWords: CommentStrings | null = null): void {
     const heading = escapeHtml(title.replaceAll(pending, ' '));
-    const parsed = parseForDocument(text.replaceAll(pending, '\ufffd'), commentWords !== null);
+    const { parsed } = parseForDocument(text.replaceAll(pending, '\ufffd'), commentWords !== null);
     const places = linkAnchorsOf(parsed);
     this.#places.set(note, places);
     const comments = commentWords && exportedComments(parsed, commentWords);

@@ -2,7 +2,7 @@
 import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
 import { paperFor } from '../../../../src/api/shared/region.ts';
 import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
-import { diagramSourcesIn } from '../../../../src/markdown/diagrams.ts';
+import { diagramSourcesIn, withoutDiagramRemarks } from '../../../../src/markdown/diagrams.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { readNotesToExport, readPictures } from '../../../../src/word/read-source.ts';
 import {
@@ -55,7 +55,7 @@ async function drawDiagrams(notes: readonly WordNote[], signal: AbortSignal): Pr
   const diagrams = new Map<string, WordDiagram>();
   const sources = notes.flatMap(({ text }) => (/mermaid/i.test(text) ? diagramSourcesIn(ParsedNote.of(text)) : []));
   for (const source of new Set(sources)) {
-    const drawing = await painter.draw({ source, scheme: 'light' }, signal);
+    const drawing = await painter.draw({ source: withoutDiagramRemarks(source), scheme: 'light' }, signal);
     if (drawing?.type !== 'picture') continue;
     const { encodedSvg, width, height, background } = drawing;
     const picture = await pixelsOf(diagramAddress(encodedSvg), 'png', diagramScale, { width, height, background });
