@@ -1,12 +1,15 @@
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
-import type { Shell } from '../../../src/api/shell/shell.ts';
+import type { Shell, ShellParams } from '../../../src/api/shell/shell.ts';
 import { copyNotes, type CopySource, type CopyTarget } from './copy-notes.ts';
-import type { GroupsState } from './groups-state.svelte.ts';
 
 interface RoomGroupWindow {
   readonly connection: CopySource['member'];
   readonly shell: Pick<Shell, 'shareAttachment'>;
-  readonly groups: Pick<GroupsState, 'shown' | 'start' | 'memberOf'>;
+  readonly groups: {
+    readonly shown: GroupFolder;
+    start(names: ShellParams<'startGroup'>): Promise<GroupFolder>;
+    memberOf(folder: GroupFolder): CopyTarget;
+  };
 }
 
 /**
@@ -18,7 +21,7 @@ interface RoomGroupWindow {
  */
 export async function startRoomGroup(
   { connection, shell, groups }: RoomGroupWindow,
-  names: { clusterName: string; name: string },
+  names: ShellParams<'startGroup'>,
   notes: readonly string[],
 ): Promise<GroupFolder> {
   let starting: Promise<GroupFolder> | undefined;
