@@ -10,7 +10,7 @@ import { VirtualLaptops } from '../support/members/virtual-laptops.ts';
 import { expectSameNotes, notesOf as titlesAndTexts, readText, writeNote } from '../support/members/notes.ts';
 import { contentOf, foundTextsOf, notesOf, registersOf } from './support/content.ts';
 import { copyFixture, readExpected, fixturePath, groupNames, startFromFixture } from './support/fixtures.ts';
-import { releaseNames } from './support/release-names.ts';
+import { lastOutdatedRelease, releaseNames } from './support/release-names.ts';
 import { isThorough } from '../support/thorough.ts';
 
 let laptops = new Laptops();
@@ -125,7 +125,7 @@ describe('A group of three', () => {
   it.each(releaseNames.filter((release) => release !== '0.1'))(
     'from %s resumes without intervention',
     async (release) => {
-      const isReal = isThorough || release === releaseNames.at(-1);
+      const isReal = isThorough || release === releaseNames.at(-1) || release === lastOutdatedRelease;
       const group = await (isReal ? startGroup(release) : startVirtualGroup(release));
       await everyoneVotes(group);
       for (const each of group)

@@ -2,7 +2,7 @@
  * The one scale of all random tests and long enumerations. CI checks a sample, and the thorough run checks everything.
  *
  *     RAFTPAD_SCALE=1     as many cases as the thorough run has
- *     RAFTPAD_SCALE=20    twenty times as many, to search after a risky change
+ *     RAFTPAD_SCALE=2     twice as many, to search after a risky change
  */
 
 /** True in the thorough run. Tests that check a sample in CI then check everything. */
