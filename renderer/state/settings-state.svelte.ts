@@ -19,6 +19,7 @@ export class SettingsState {
     folder: null,
     encryption: 'undecided',
     groups: {},
+    hasKey: false,
     unprotectedSinceMs: null,
   });
   #hasBorrowedTerms = false;

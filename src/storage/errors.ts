@@ -127,7 +127,7 @@ export class SnapshotDamagedError extends Error {
  * - `damaged`: includes incomplete backups.
  * - `newer`: written by a newer Raftpad.
  * - `locked`: its key is unknown.
- * - `not-downloaded`: a cloud drive only has it, or a file that it needs, online.
+ * - `not-downloaded`: it, or a file that it needs, is only online or empty, or its base is not beside it.
  */
 export type BackupProblem = 'not-a-backup' | 'damaged' | 'newer' | 'locked' | 'not-downloaded';
 

@@ -21,6 +21,13 @@ describe.each([backupKey, postQuantumBackupKey])('key number %#', (key) => {
     ['on the printed page in Chinese', page(backupKeysZhCN.sheet)],
     ['quoted in an email', `> ${key.slice(0, 40)}\r\n> ${key.slice(40)}`],
     ['in a heading', `# Backup key: \`${key}\``],
+    ['in a long export', `${'name,password\n'.repeat(10_000)}Raftpad,${key}\n${'name,password\n'.repeat(10_000)}`],
+    [
+      'on numbered lines',
+      groupsOfKey(key)
+        .map((group, line) => `${line + 1}. ${group}`)
+        .join('\n'),
+    ],
     ['twice', `${key}\n${printed}`],
     ['beside a mistyped one', `${otherBackupKey.replace('XLMQ', 'XLMP')}\n${key}`],
     ['beside an earlier one in a comment', `# ${otherBackupKey}\n# public key: age1pq1${'q'.repeat(1_950)}\n${key}\n`],
@@ -37,12 +44,18 @@ describe.each([backupKey, postQuantumBackupKey])('key number %#', (key) => {
   });
 });
 
-it.each(['', backupKey.slice(0, -1), `${backupKey}\n${otherBackupKey}`])('text number %# is not one key', (text) => {
+it.each([
+  '',
+  backupKey.slice(0, -1),
+  `${backupKey}\n${otherBackupKey}`,
+  `# Current key: ${backupKey}\n\nOld key: ${otherBackupKey}`,
+  `${backupKey}\n${'name,password\n'.repeat(10_000)}${otherBackupKey}`,
+])('text number %# is not one key', (text) => {
   expect(findBackupKey(text)).toBeNull();
 });
 
 it('a key file is read in the encoding that its byte order mark declares', async () => {
-  const text = `\ufeff# ${otherBackupKey}\r\n备份密钥\r\n${backupKey}\r\n`;
+  const text = `\ufeff# ${otherBackupKey}\r\n# 备份密钥\r\n${backupKey}\r\n`;
   for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
     expect(await findBackupKeyInFile(bytes)).toBe(backupKey);
 });

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { BackupSettings } from '../../electron/files/backup-settings.ts';
@@ -19,7 +19,13 @@ it('backups are offered only while notes have no other copy, and never again aft
   const profile = temporaryFolder();
   const first = open(profile);
   first.summaryChanged('member', { isOnlyCopy: false });
-  expect(first.overview).toEqual({ folder: null, encryption: 'undecided', groups: {}, unprotectedSinceMs: null });
+  expect(first.overview).toEqual({
+    folder: null,
+    encryption: 'undecided',
+    hasKey: false,
+    groups: {},
+    unprotectedSinceMs: null,
+  });
   first.summaryChanged('member-private', { isOnlyCopy: true });
   expect(first.overview.unprotectedSinceMs).not.toBeNull();
 
@@ -132,6 +138,7 @@ it.each([true, false])(
     open(profile).summaryChanged('member', { copiedAs: 'new' });
     const settings = open(profile);
     expect([settings.forMembers?.folder, settings.overview.encryption]).toEqual([null, 'inherited']);
+    expect(settings.overview.hasKey).toBe(isEncrypted);
 
     const key = await choose(settings, folder);
     settings.summaryChanged('member', { copiedAs: 'new' });
@@ -139,3 +146,23 @@ it.each([true, false])(
     expect(settings.forMembers).toMatchObject({ folder, key });
   },
 );
+
+it('a copied profile gets a marker of its own with its new key, but never leaves it on another drive', async () => {
+  const profile = temporaryFolder();
+  const folder = temporaryFolder();
+  await choose(open(profile), folder);
+  const original = open(profile).forMembers!.marker;
+  open(profile).summaryChanged('member', { copiedAs: 'new' });
+  const settings = open(profile);
+
+  const originalMarker = path.join(folder, `.raftpad-backups-${original}`);
+  rmSync(originalMarker);
+  expect([await settings.proposeNewKey(), readdirSync(folder)]).toEqual([null, []]);
+
+  writeFileSync(originalMarker, '');
+  settings.confirm(((await settings.proposeNewKey()) as BackupProposal).key.slice(-6));
+  const { marker } = settings.forMembers!;
+  expect(marker).not.toBe(original);
+  expect(open(profile).forMembers?.marker).toBe(marker);
+  expect(readdirSync(folder)).toContain(`.raftpad-backups-${marker}`);
+});

@@ -57,6 +57,7 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
       folder: null,
       encryption: 'off' as const,
       groups: {},
+      hasKey: false,
       unprotectedSinceMs: null,
     }),
     chooseBackupFolder: note('chooseBackupFolder', 'cancelled' as const),

@@ -7,7 +7,8 @@ export const restoreEn = {
   scanning: 'Reading the backups…',
   noBackups: 'That folder has no Raftpad backups. Choose the folder that you picked for your backups.',
   allDamaged: 'The backups in that folder are damaged or can’t be read.',
-  notDownloaded: 'Backups in that folder aren’t downloaded yet. Download the whole folder, then choose it again.',
+  notDownloaded:
+    'Backups in that folder aren’t downloaded yet, or are incomplete. Download or copy the whole folder, then choose it again.',
   whose: 'Whose backups do you want to restore?',
   title: (laptop: string): string => `Restore the notes of ${laptop}?`,
   next: 'Continue',
@@ -23,7 +24,8 @@ export const restoreEn = {
   former: 'That laptop no longer had this.',
   duplicate: 'You already have a group with this name.',
   laterDamaged: 'A newer backup is damaged, so this is the one before it.',
-  laterNotDownloaded: 'A newer backup isn’t downloaded yet. To get it, download the whole folder and choose it again.',
+  laterNotDownloaded:
+    'A newer backup isn’t downloaded yet, or is incomplete. To get it, download or copy the whole folder and choose it again.',
   unreadable: (files: readonly string[]): string => `These backups are damaged or can’t be read: ${list(files)}`,
   keepBackingUp: 'Keep backing up to this folder',
   running: 'Restoring your notes…',

@@ -53,7 +53,10 @@
       done = { type: 'saved', name, result };
       inTheWay = null;
     } catch (error) {
-      if (!(error instanceof MemberError) || error.code !== 'backup-in-the-way') throw error;
+      const code = error instanceof MemberError ? error.code : null;
+      // The file was saved, so nothing is in its way any more.
+      if (code === 'backup-incomplete') inTheWay = null;
+      if (code !== 'backup-in-the-way') throw error;
       inTheWay = { path, name };
     }
   }

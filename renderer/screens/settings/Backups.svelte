@@ -19,7 +19,7 @@
   const { settings, groups, files, restore } = app;
   const t = $derived(i18n.messages.automaticBackups);
   const manual = $derived(i18n.messages.backup);
-  const { folder, encryption } = $derived(settings.backups);
+  const { folder, hasKey } = $derived(settings.backups);
   const lines = $derived(groups.lines.filter(({ clusterId }) => clusterId !== null));
   const isBackedUp = $derived(
     lines.every(({ folder: group }) => {
@@ -67,7 +67,7 @@
   <p class="hint">{folder === null ? t.off : t.hint}</p>
   {#if folder === null}
     <p class="hint">{t.advice}</p>
-    {#if encryption === 'on'}<Encryption {choice} />{/if}
+    {#if hasKey}<Encryption {choice} />{/if}
   {:else}
     <FolderCard {folder}>
       <Encryption {choice} />
@@ -109,11 +109,7 @@
   {#if folder !== null && restore.unfinished.length === 0}<UnusedBackups {isBackedUp} />{/if}
   <p class="hint manual">
     {groups.isPrivate ? manual.privateOnly : manual.groupOnly}
-    {#if encryption === 'on'}
-      {i18n.messages.backupKeys.manualIsEncrypted}
-    {:else if encryption !== 'inherited'}
-      {i18n.messages.backupKeys.manualIsReadable}
-    {/if}
+    {hasKey ? i18n.messages.backupKeys.manualIsEncrypted : i18n.messages.backupKeys.manualIsReadable}
   </p>
   <BackupActions {clusterName} canImport />
 </section>

@@ -7,8 +7,11 @@ const dataLength = 58;
 export const backupKeyPattern = /^AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{58}$/;
 /** People confirm that they have saved a key by typing this many of its last characters. */
 export const keyEndingLength = 6;
-/** The longest text that is searched for a key. */
-export const maxKeyTextLength = 100_000;
+/** Trying every position is slow, so in a longer text, a key needs its prefix. */
+const maxSlidingLength = 100_000;
+/** How far a key may extend behind its prefix, with the spaces and line breaks in it. */
+const maxSpreadLength = 1_000;
+const lineNumber = /^[ \t]*\d{1,6}[.):、 \t]/gm;
 
 const alphabet = 'QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L';
 const generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
@@ -18,10 +21,8 @@ const generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
  * typed from it, with or without the prefix. Its checksum tells a key from the words around it, and from a mistyped one.
  */
 export function findBackupKey(text: string): string | null {
-  if (text.length > maxKeyTextLength) return null;
-  // A key file may keep an earlier key as a comment.
-  const uncommented = keysIn(text.replace(/^[ \t]*#.*/gm, ''));
-  const [key = null, ...others] = uncommented.size > 0 ? uncommented : keysIn(text);
+  const keys = keysIn(text);
+  const [key = null, ...others] = keys.size > 1 ? keysInKeyFile(text) : keys;
   return others.length === 0 ? key : null;
 }
 
@@ -39,16 +40,32 @@ export function groupsOfKey(key: string): string[] {
   return [key.slice(0, -dataLength), ...(middle.match(/.{4}/g) ?? []), key.slice(-keyEndingLength)];
 }
 
+/** A key file may keep earlier keys as comments. In any other text, a line that begins with # may be a heading. */
+function keysInKeyFile(text: string): Set<string> {
+  const lines = text.split(/[\r\n]/).map((line) => line.trim());
+  const bare = lines.filter((line) => line !== '' && !line.startsWith('#'));
+  return bare.every((line) => backupKeyPattern.test(line)) ? keysIn(bare.join('\n')) : new Set();
+}
+
 function keysIn(text: string): Set<string> {
-  const characters = asBech32(text);
+  const passages = new Set<string>();
+  for (const reading of new Set([text, text.replace(lineNumber, '')])) {
+    for (const rest of reading.split(new RegExp(classicPrefix, 'i')).slice(1))
+      passages.add(asBech32(rest.slice(0, maxSpreadLength)).slice(0, 'PQ1'.length + dataLength));
+    if (reading.length <= maxSlidingLength) passages.add(asBech32(reading));
+  }
+  return new Set([...passages].flatMap(keysAtAnyPosition));
+}
+
+function keysAtAnyPosition(characters: string): string[] {
   const values = Array.from(characters, (character) => alphabet.indexOf(character));
-  const keys = new Set<string>();
+  const keys: string[] = [];
   for (const prefix of [classicPrefix, postQuantumPrefix]) {
     const start = checksumOfPrefix(prefix);
     for (let at = 0; at + dataLength <= values.length; at += 1) {
       const data = values.slice(at, at + dataLength);
       if (isPadded(data) && data.reduce(addToChecksum, start) === 1)
-        keys.add(`${prefix}1${characters.slice(at, at + dataLength)}`);
+        keys.push(`${prefix}1${characters.slice(at, at + dataLength)}`);
     }
   }
   return keys;

@@ -1,6 +1,6 @@
 /** Decides whether another laptop's backups may be offered for deletion. In a shared folder, most are a colleague's. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { seriesTag } from '../../lifecycle/backup-format/backup-layout.ts';
+import { localDay, seriesTag } from '../../lifecycle/backup-format/backup-layout.ts';
 import { withoutAlias } from '../../notes/text/author-ids.ts';
 import { asMemberId } from '../../raft/types.ts';
 import type { ReplacedLaptop } from '../restore/predecessor.ts';
@@ -19,13 +19,15 @@ export interface SeriesFacts {
 export interface OtherLaptops {
   /** The `seriesTag` of each laptop that the group has removed or blocked. */
   readonly removed: ReadonlySet<string | null>;
-  /** The same for those that are connected. */
+  /** The same for the group's current members, and for those of them that are connected. */
+  readonly members: ReadonlySet<string | null>;
   readonly connected: ReadonlySet<string | null>;
   readonly predecessor: ReplacedLaptop | null;
 }
 
 /** A running laptop saves a backup every week, even if nothing has changed. */
-const silentDays = 7 * keptWeeks;
+const weekDays = 7;
+const silentDays = weekDays * keptWeeks;
 
 /** True if the laptop was removed or replaced, or has been silent for five weeks. */
 export function isAbandoned(
@@ -35,17 +37,29 @@ export function isAbandoned(
   today: number,
 ): boolean {
   if (removed.has(series.tag)) return true;
-  const ofLaptop = series.laptop === null ? [series] : all.filter(({ laptop }) => laptop === series.laptop);
+  const ofLaptop = ofSameLaptop(series, all);
   if (ofLaptop.some(({ tag }) => connected.has(tag))) return false;
-  // A laptop that has saved a backup since was not replaced: someone has only restored a copy of its notes.
-  const isReplaced =
-    predecessor?.laptop === series.laptop && ofLaptop.every(({ lastAtMs }) => lastAtMs <= predecessor.replacedAtMs);
   const isSilent = ofLaptop.every(({ lastDay }) => today - lastDay >= silentDays);
-  return isReplaced || isSilent;
+  return isSilent || (predecessor !== null && isReplaced(ofLaptop, predecessor, today));
+}
+
+/** The files of release 0.9 name no laptop, but share their tag with the stores that have followed them. */
+function ofSameLaptop(series: SeriesFacts, all: readonly SeriesFacts[]): SeriesFacts[] {
+  const ofTag = series.tag === null ? [series] : all.filter(({ tag }) => tag === series.tag);
+  const laptops = new Set(ofTag.flatMap(({ laptop }) => laptop ?? []));
+  return all.filter((each) => ofTag.includes(each) || (each.laptop !== null && laptops.has(each.laptop)));
+}
+
+/** Someone may only have restored a copy of a colleague's notes, so a laptop gets a week to show that it still runs. */
+function isReplaced(ofLaptop: readonly SeriesFacts[], predecessor: ReplacedLaptop, today: number): boolean {
+  const { laptop, replacedAtMs, isLost } = predecessor;
+  if (!ofLaptop.some((each) => each.laptop === laptop)) return false;
+  if (ofLaptop.some(({ lastAtMs }) => lastAtMs > replacedAtMs)) return false;
+  return isLost || today - localDay(replacedAtMs) > weekDays;
 }
 
 export function otherLaptopsOf(cluster: Cluster | null, predecessor: ReplacedLaptop | null): OtherLaptops {
-  const others = { removed: new Set<string>(), connected: new Set<string>(), predecessor };
+  const others = { removed: new Set<string>(), members: new Set<string>(), connected: new Set<string>(), predecessor };
   if (cluster === null) return others;
   const { notes, admissions, connected } = cluster.parts;
   const members = new Set(cluster.members());
@@ -56,6 +70,7 @@ export function otherLaptopsOf(cluster: Cluster | null, predecessor: ReplacedLap
     const isRemoved = !members.has(laptop) && !admissions.former.has(laptop);
     if (isRemoved) others.removed.add(tag);
     else if (connected.has(laptop)) others.connected.add(tag);
+    if (members.has(laptop)) others.members.add(tag);
   }
   return others;
 }

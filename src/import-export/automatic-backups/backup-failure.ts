@@ -1,4 +1,5 @@
 import type { BackupFailure } from '../../api/contract.ts';
+import { InvariantError } from '../../raft/invariant.ts';
 import { BackupError, errorCode, isDiskFull } from '../../storage/errors.ts';
 import { messageOf } from '../../rpc/errors.ts';
 
@@ -21,6 +22,11 @@ export class UnreadableAttachmentsError extends Error {
   constructor(count: number) {
     super(`${count} of this laptop's attachments cannot be read`);
   }
+}
+
+/** A backup outlasts any trouble with its drive, but must not pass a bug off as that. */
+export function rethrowIfBug(error: unknown): void {
+  if (error instanceof InvariantError) throw error;
 }
 
 export function failureReasonOf(error: unknown): Exclude<BackupFailure['reason'], 'stalled'> {

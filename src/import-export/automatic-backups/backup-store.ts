@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path';
 import { backupMarkerName, safeFileName } from '../../api/files/file-names.ts';
+import { hashOf } from '../../notebook/attachments/identify-image.ts';
 import { listIfPresent } from '../../storage/archive.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { errorCode, nullIfMissing } from '../../storage/errors.ts';
@@ -110,9 +111,10 @@ export class BackupStore {
     return found;
   }
 
-  /** Returns the plain content. Throws like `BackupCodec.unlock`. */
-  read(path: string): Promise<Uint8Array> {
-    return readWithCodec(this.codec, this.at(path), this.directory.files);
+  /** Reads an attachment's copy, and compares it with the hash in its name. Throws like `BackupCodec.unlock`. */
+  async isIntact(attachment: string): Promise<boolean> {
+    const path = this.at(copyPath(attachment, this.codec));
+    return attachment.startsWith(await hashOf(await readWithCodec(this.codec, path, this.directory.files)));
   }
 
   /**

@@ -3,15 +3,25 @@ import { filesNeededBy, hasCopyOf, type DatedFile } from '../../lifecycle/backup
 import { notesIn, openBackup } from '../../lifecycle/open-backup.ts';
 import { attachmentsUsedBy } from '../../lifecycle/save-backup.ts';
 import { ApiError } from '../../rpc/errors.ts';
+import { rethrowIfBug } from './backup-failure.ts';
 import type { BackupStore } from './backup-store.ts';
 import type { SubjectSource } from './backup-subject.ts';
 
-export interface StoreSurvey {
-  readonly indispensable: readonly DatedFile[];
+/** What a store must not lose. */
+export interface Indispensable {
+  readonly files: readonly DatedFile[];
+  /** The attachments that those files name, and expect to find in the store. */
+  readonly attachments: ReadonlySet<string>;
+}
+
+interface StoreSurvey {
+  readonly indispensable: Indispensable;
   readonly damaged: readonly DatedFile[];
 }
 
 interface BackupHoldings {
+  /** The attachments that it expects to find in the store. */
+  readonly shelved: ReadonlySet<string>;
   /** The attachments that it names and this laptop has, but that it cannot supply. It is whole if there are none. */
   readonly lacking: ReadonlySet<string>;
   /** The attachments in the file itself. */
@@ -36,11 +46,10 @@ export async function surveyStore(
 ): Promise<StoreSurvey> {
   const chosen: DatedFile[] = [];
   const damaged: DatedFile[] = [];
+  let attachments = new Set<string>();
   let unsupplied: ReadonlySet<string> | null = null;
   for (const file of all) {
-    const holdings = await holdingsOf(file, store, source).catch((error: unknown) =>
-      error instanceof ApiError && ['backup-damaged', 'not-a-backup'].includes(error.code) ? 'damaged' : 'unknown',
-    );
+    const holdings = await holdingsOf(file, store, source).catch(problemOf);
     if (typeof holdings === 'string') {
       (holdings === 'damaged' ? damaged : chosen).push(file);
       continue;
@@ -48,11 +57,19 @@ export async function surveyStore(
     const isWhole = holdings.lacking.size === 0;
     const isNewest = unsupplied === null;
     const suppliesNewest = unsupplied?.isDisjointFrom(holdings.inside) === false;
-    if (isWhole || isNewest || suppliesNewest) chosen.push(file);
+    if (isWhole || isNewest || suppliesNewest) {
+      chosen.push(file);
+      attachments = attachments.union(holdings.shelved);
+    }
     if (isWhole) break;
     unsupplied = (unsupplied ?? holdings.lacking).difference(holdings.inside);
   }
-  return { indispensable: filesNeededBy(chosen, all), damaged };
+  return { indispensable: { files: filesNeededBy(chosen, all), attachments }, damaged };
+}
+
+function problemOf(error: unknown): 'damaged' | 'unknown' {
+  rethrowIfBug(error);
+  return error instanceof ApiError && ['backup-damaged', 'not-a-backup'].includes(error.code) ? 'damaged' : 'unknown';
 }
 
 async function holdingsOf(file: DatedFile, store: BackupStore, source: SubjectSource): Promise<BackupHoldings> {
@@ -60,7 +77,8 @@ async function holdingsOf(file: DatedFile, store: BackupStore, source: SubjectSo
   const backup = await openBackup(store.at(file.name), directory);
   const notes = await notesIn(backup.file, directory.clock);
   // Release 0.9 wrote no list, but left nothing out.
-  if (file.kind === 'chained' && backup.listed === null) return { lacking: new Set(), inside: new Set() };
+  if (file.kind === 'chained' && backup.listed === null)
+    return { shelved: new Set(), lacking: new Set(), inside: new Set() };
   const { recoveredTexts } = backup;
   const named = await attachmentsUsedBy({ notes, keepsInBin: () => true, recoveredTexts }, directory);
   const inside = new Set(backup.listed);
@@ -72,5 +90,5 @@ async function holdingsOf(file: DatedFile, store: BackupStore, source: SubjectSo
       isListed && !store.damagedCopies.has(name) && (await store.isLongEnough(name, source.sizeOf(name)));
     if (!isStored && (await source.attachments.holds(name))) lacking.add(name);
   }
-  return { lacking, inside };
+  return { shelved: file.kind === 'stored' ? named : new Set(), lacking, inside };
 }

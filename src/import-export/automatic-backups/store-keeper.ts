@@ -2,10 +2,10 @@ import { logger } from '../../system/logger.ts';
 import { localDay } from '../../lifecycle/backup-format/backup-layout.ts';
 import type { AutomaticOrigin } from '../../lifecycle/backup-format/backup-metadata.ts';
 import { attachmentsUsedBy, captureBackup } from '../../lifecycle/save-backup.ts';
-import { describeFailure } from './backup-failure.ts';
+import { describeFailure, rethrowIfBug } from './backup-failure.ts';
 import type { BackupStore } from './backup-store.ts';
 import type { SubjectSource } from './backup-subject.ts';
-import { StorePruner } from './store-pruner.ts';
+import { StorePruner, type WholeBackup } from './store-pruner.ts';
 import { StoredAttachments } from './stored-attachments.ts';
 import { StoredText } from './stored-text.ts';
 
@@ -69,14 +69,17 @@ export class StoreKeeper {
     const today = this.#today;
     if (this.#checkedDay !== today) await attachments.check(today);
     this.#checkedDay = today;
-    let whole: string | null = null;
+    // Tomorrow's text must fit beside today's.
+    const spareBytes = 2 * this.textBytes;
+    let whole: WholeBackup | null = null;
     try {
-      // Tomorrow's text must fit beside today's.
-      await attachments.save(2 * this.textBytes);
-      whole = file;
+      await attachments.save(spareBytes);
+      whole = { file, attachments: attachments.names };
     } finally {
       await pruner.removeExpired(whole).catch(warnOfLeftovers);
     }
+    // The pruner may have found more damage.
+    if (this.store.damagedCopies.size > 0) await attachments.save(spareBytes);
   }
 
   get #today(): number {
@@ -85,5 +88,6 @@ export class StoreKeeper {
 }
 
 function warnOfLeftovers(error: unknown): void {
+  rethrowIfBug(error);
   logger.warn(`old backups are kept until after the next one: ${describeFailure(error)}`);
 }

@@ -1,6 +1,5 @@
 import { dirname } from 'node:path';
 import { runInSlices } from '../../system/time-slices.ts';
-import { hashOf } from '../../notebook/attachments/identify-image.ts';
 import { copyPath, hasCopyOf, markPath } from '../../lifecycle/backup-format/backup-layout.ts';
 import { readHeld } from '../../lifecycle/save-backup.ts';
 import { UnreadableAttachmentsError } from './backup-failure.ts';
@@ -51,6 +50,10 @@ export class StoredAttachments {
     this.#pruner = pruner;
   }
 
+  get names(): Set<string> {
+    return new Set(this.#wanted.map(({ name }) => name));
+  }
+
   /** Call this before writing the text, so that no backup ever names an attachment that is marked as unused. */
   async unmarkWanted(): Promise<void> {
     const shelved = [...(await this.#store.shelvedFiles())];
@@ -79,7 +82,7 @@ export class StoredAttachments {
     for (const { name, id, bytes } of this.#wanted) {
       if (!hasCopyOf(name, shelved.get(id))) continue;
       const hasTurn = (parseInt(id.slice(0, 6), 16) + day) % cycleDays === 0;
-      const isGood = await (hasTurn ? this.#isIntact(name) : store.isLongEnough(name, bytes)).catch(() => false);
+      const isGood = await (hasTurn ? store.isIntact(name) : store.isLongEnough(name, bytes)).catch(() => false);
       if (!isGood) store.damagedCopies.add(name);
       else if (hasTurn) store.damagedCopies.delete(name);
     }
@@ -112,9 +115,5 @@ export class StoredAttachments {
     // A cluster that has closed meanwhile no longer gave out its attachments.
     store.requireCurrent();
     if (unreadable > 0) throw new UnreadableAttachmentsError(unreadable);
-  }
-
-  async #isIntact(name: string): Promise<boolean> {
-    return name.startsWith(await hashOf(await this.#store.read(copyPath(name, this.#store.codec))));
   }
 }

@@ -85,11 +85,11 @@ async function findUnused(
   const all = await seriesIn(user.folder, ownStore, ports);
   const inUse = new Set([user.ownSeries, ...siblingSeries(all, user)]);
   const today = localDay(ports.clock.dateMs());
+  // A profile that was copied in release 0.11 shares its marker with the original, which is another member.
+  const isOwn = ({ laptop, tag }: Series): boolean =>
+    (tag !== null && inUse.has(tag)) || (laptop === user.laptop && !user.others.members.has(tag));
   return all
-    .map((series) => ({
-      ...series,
-      isOwn: series.laptop === user.laptop || (series.tag !== null && inUse.has(series.tag)),
-    }))
+    .map((series) => ({ ...series, isOwn: isOwn(series) }))
     .filter((series) => (series.isOwn ? !isKeptUp(series, inUse, user) : isAbandoned(series, all, user.others, today)))
     .sort((a, b) => b.lastDay - a.lastDay);
 }

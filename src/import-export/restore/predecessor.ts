@@ -9,8 +9,13 @@ import { messageOf } from '../../rpc/errors.ts';
 
 const fileName = 'predecessor.json';
 
-/** `laptop` is the ID in its marker. It comes from a backup, and becomes part of a file's name. */
-const schema = z.object({ laptop: z.string().regex(/^\w{1,64}$/), replacedAtMs: z.number() });
+const schema = z.object({
+  /** The ID in its marker. It comes from a backup, and becomes part of a file's name. */
+  laptop: z.string().regex(/^\w{1,64}$/),
+  replacedAtMs: z.number(),
+  /** Whether the user has said so. */
+  isLost: z.boolean(),
+});
 
 export type ReplacedLaptop = z.infer<typeof schema>;
 
@@ -28,9 +33,9 @@ export class Predecessor {
     return readOptionalJson(join(path, fileName), schema, files).catch(() => null);
   }
 
-  async remember({ laptop }: Pick<OpenedBackup, 'laptop'>): Promise<void> {
+  async remember({ laptop }: Pick<OpenedBackup, 'laptop'>, { isLost = false } = {}): Promise<void> {
     const { path, files, clock } = this.#directory;
-    const { data } = schema.safeParse({ laptop, replacedAtMs: clock.dateMs() });
+    const { data } = schema.safeParse({ laptop, replacedAtMs: clock.dateMs(), isLost });
     if (data === undefined) return;
     await writeFileDurably(join(path, fileName), Buffer.from(JSON.stringify(data)), files).catch((error: unknown) =>
       logger.warn(`${fileName} could not be saved: ${messageOf(error)}`),

@@ -6,6 +6,7 @@ import type { DataDirectory } from '../../storage/data-directory.ts';
 export class BackupKeyring {
   readonly #readingKeys: Set<string>;
   #current: string | undefined;
+  #briefing: Promise<void> | undefined;
 
   constructor({ backupKeys }: Pick<DataDirectory, 'backupKeys'>) {
     this.#readingKeys = backupKeys;
@@ -13,6 +14,17 @@ export class BackupKeyring {
 
   /** Undefined while backups are readable. */
   get current(): string | undefined {
+    return this.#current;
+  }
+
+  /** The app gives its members the key only once they run, and by then a script may have asked for a backup. */
+  waitFor(briefing: Promise<void>): void {
+    this.#briefing = briefing;
+  }
+
+  /** Returns `current`, as soon as that is known. */
+  async keyForSaving(): Promise<string | undefined> {
+    await this.#briefing;
     return this.#current;
   }
 

@@ -40,6 +40,9 @@ export async function readPayload(path: string, file: OpenFile, decrypter: Decry
   const start = header.length + nonceBytes;
   const bytes = (await file.size()) - start;
   if (bytes < tagBytes) throw new Error('the payload is missing');
+  // Only an empty file ends with an empty chunk. Nothing would ever read one, and so notice that the rest is gone.
+  const lastChunkBytes = bytes % sealedChunkBytes || sealedChunkBytes;
+  if (bytes > sealedChunkBytes && lastChunkBytes <= tagBytes) throw new Error('the payload is cut short');
   const fileKey = await decrypter.decryptHeader(front.subarray(0, header.length));
   const key = new Uint8Array(hkdfSync('sha256', fileKey, front.subarray(header.length, start), 'payload', 32));
   return { path, key, start, bytes };

@@ -3,9 +3,10 @@ import { basename, dirname } from 'node:path';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import { notDownloadedError } from './backup-errors.ts';
+import { isBackupName } from './backup-layout.ts';
 
 /** iCloud up to macOS 13 hides a placeholder behind a dot. Nextcloud, ownCloud, odrive and Resilio only add an ending. */
-const placeholder = /^\.(.+\.raftpad)\.icloud$|^(.+\.raftpad)\.(?:nextcloud|owncloud|cloud|rsls)$/;
+const placeholder = /^\.(.+\.\w+)\.icloud$|^(.+\.\w+)\.(?:nextcloud|owncloud|cloud|rsls)$/;
 
 /**
  * Newer drives download a file when it is read, which fails like this while they are offline. libuv has no names for the
@@ -13,7 +14,7 @@ const placeholder = /^\.(.+\.raftpad)\.icloud$|^(.+\.raftpad)\.(?:nextcloud|ownc
  */
 const offlineCodes = /^(?:ETIMEDOUT|ENOTCONN|E(?:NET|HOST)(?:DOWN|UNREACH)|EDEADLK|UNKNOWN|Unknown system error -11)$/;
 
-/** Returns the name of the backup that a placeholder stands for, or null for any other file. */
+/** Returns the name of the file that a placeholder stands for, or null for any other. */
 export function nameBehindPlaceholder(name: string): string | null {
   const [, hidden, suffixed] = placeholder.exec(name) ?? [];
   return hidden ?? suffixed ?? null;
@@ -28,9 +29,19 @@ export async function ifDownloaded<T>(path: string, files: FileLayer, read: () =
   }
 }
 
+export function isOfflineError(error: unknown): boolean {
+  return offlineCodes.test(errorCode(error) ?? '');
+}
+
+export async function isEmptyFile(path: string, files: FileLayer): Promise<boolean> {
+  await using file = await files.open(path, 'read');
+  return (await file.size()) === 0;
+}
+
 async function isOnlineOnly(path: string, error: unknown, files: FileLayer): Promise<boolean> {
   const name = basename(path);
-  const code = errorCode(error) ?? '';
-  if (nameBehindPlaceholder(name) !== null || offlineCodes.test(code)) return true;
-  return code === 'ENOENT' && (await files.list(dirname(path))).map(nameBehindPlaceholder).includes(name);
+  if (nameBehindPlaceholder(name) !== null || isOfflineError(error)) return true;
+  if (errorCode(error) === 'ENOENT') return (await files.list(dirname(path))).map(nameBehindPlaceholder).includes(name);
+  // Some drives leave an empty file under the real name.
+  return isBackupName(name) && (await isEmptyFile(path, files));
 }

@@ -149,10 +149,12 @@ it('a readable folder is encrypted after one question, and restores with the pri
   await step('work from a backup that she does not vouch for is shown as a note, with its differences', async () => {
     const synced = desktop.file('synced');
     const { bo, note } = await loseLaptopWithUnsentWork(synced);
+    await mkdir(join(folder, 'Raftpad 00000000'));
+    await writeFile(join(folder, 'Raftpad 00000000', '2020-01-06 00000001.raftpad'), 'age-encryption.org/v1');
     await app.get('leave-restore').click();
     await app.get('nav-settings').click();
     await app.get('unused-backup').filter({ hasText: 'that laptop’s last backups' }).first().scrollIntoViewIfNeeded();
-    await checkScreen(app, 'backups-of-replaced-laptop');
+    await checkScreen(app, 'backups-of-silent-laptop');
     await app.chooseInDialogs(synced);
     await app.get('restore-folder').click();
     await enterKey(app, backupKey);
@@ -188,8 +190,15 @@ it('a readable folder is encrypted after one question, and restores with the pri
     await old.get('backups-paused').waitFor();
     await checkScreen(old, 'backups-paused');
     expect((await member.call('status', {})).automaticBackups).toBeUndefined();
+    const saved = await member.call('backup.save', { path: desktop.file('paused.raftpad') });
+    expect(saved.isEncrypted).toBe(true);
     member.close();
-    await old.get('resume-backups').click();
+    await old.get('nav-settings').click();
+    await old.get('automatic-backups').filter({ hasText: 'The file is encrypted' }).waitFor();
+    await old.get('show-backup-key').scrollIntoViewIfNeeded();
+    await checkScreen(old, 'backups-paused-settings');
+    await old.get('show-backup-key').click();
+    await old.get('replace-key').click();
     expect(await confirmKey(old)).not.toBe(key);
     await old.get('group-backup').filter({ hasText: 'Last backed up' }).waitFor();
     expect(await old.get('backups-paused').count()).toBe(0);

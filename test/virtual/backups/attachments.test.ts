@@ -60,8 +60,9 @@ describe.each([true, false])('with isEncrypted %s, a backup', (isEncrypted) => {
       let shift = 0;
       // Encrypting takes most of the time.
       const count = isEncrypted ? sampleSize(3 * margin) : 3 * margin;
+      const stride = (3 * margin) / count;
       // Each attachment gets an edit at another distance, from far before its address, through it, to far behind it.
-      for (let distance = -margin; distance < 2 * margin; distance += (3 * margin) / count) {
+      for (let distance = (Math.abs(seed) % stride) - margin; distance < 2 * margin; distance += stride) {
         const type = random.pick(['c', 'md', 'png', 'docx', 'sketchbook12']);
         const name = await add(type === 'png' ? png().content : `File ${distance}`, `file.${type}`);
         const start = `${'-'.repeat(margin)}\n[${'n'.repeat(random.below(30))}](`;
@@ -149,12 +150,17 @@ describe('an attachment that cannot be read on this laptop', () => {
     expect([o.status?.failure, (await o.restore([name])).opened]).toEqual([null, 1]);
   });
 
-  it('is counted by a backup that is saved by hand, even if only an earlier version has it', async () => {
+  it('fails a backup that is saved by hand once the rest is saved, even if only an earlier version has it', async () => {
     await o.setUp();
     const { name, note } = await o.attach('Scan', 1_000);
     await revise(note, { from: 0, to: 30, insert: '' });
     o.ana.disk.setContent(fileOnLaptop(name), Buffer.from('A scam'));
-    expect(await o.call('backup.save', { path: `${folder}/by hand.raftpad` })).toMatchObject({ missingImages: 1 });
+    const path = '/by hand.raftpad';
+    await expect(o.call('backup.save', { path })).rejects.toMatchObject({
+      code: 'backup-incomplete',
+      message: expect.stringContaining('lacks an attachment that is damaged on this laptop'),
+    });
+    expect(await o.call('backup.inspect', { path })).toMatchObject({ notes: 2, incompleteNotes: ['Scan'] });
   });
 
   it('keeps a backup that is saved by hand from replacing one that has it', async () => {

@@ -1,6 +1,8 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
 import { encodeAutomaticBackup, readBackup } from '../../../src/lifecycle/backup-format/backup-file.ts';
+import { StorePruner } from '../../../src/import-export/automatic-backups/store-pruner.ts';
+import { InvariantError } from '../../../src/raft/invariant.ts';
 import { failure } from '../../../src/virtual/simulated-disk.ts';
 import { synchronousCompression } from '../../../src/virtual/synchronous-compression.ts';
 import type { Laptop } from '../support/laptop.ts';
@@ -126,6 +128,24 @@ describe('a full drive', () => {
     await o.passDays(1);
     expect([o.status?.failure?.reason, (await o.restore([scan.name])).opened]).toEqual(['full', 1]);
   });
+
+  it('reads the store’s copies before it gives up a file of release 0.10, although no check has found damage', async () => {
+    await o.setUp(1, { choose: false });
+    const scan = await o.attach('Scan', 6e4);
+    await o.saveChainedFile();
+    await o.choose();
+    flipBit(o.ana, o.attachmentFiles()[0]!);
+    o.limitDrive(12e4);
+    await o.write('1');
+    expect([await o.backUp(), (await o.restore([scan.name])).opened]).toEqual(['full', 1]);
+  });
+});
+
+it('a broken invariant is not passed off as trouble with the drive', async () => {
+  await o.setUp();
+  await o.write('1');
+  vi.spyOn(StorePruner.prototype, 'removeExpired').mockRejectedValueOnce(new InvariantError('A bug'));
+  await expect(o.office.time.finish(o.ana.member.automaticBackups.backUpNow())).rejects.toThrow(InvariantError);
 });
 
 describe.each([true, false])('damage, with isEncrypted %s,', (isEncrypted) => {
@@ -213,6 +233,7 @@ describe('a backup that a cloud drive has not downloaded', () => {
     ['iCloud’s placeholder', renamed((name) => `.${name}.icloud`)],
     ['Nextcloud’s placeholder', renamed((name) => `${name}.nextcloud`)],
     ['a read that times out', unreachable],
+    ['an empty file', (path: string) => o.put(path, new Uint8Array())],
   ])('is not called damaged, if it shows as %s', async (_how, evict) => {
     await o.setUp();
     await o.write('1');
@@ -232,6 +253,48 @@ describe('a backup that a cloud drive has not downloaded', () => {
     expect(await scan()).toMatchObject({ backups: [], unreadable: [], notDownloaded: files(3) });
     await evict(changes);
     expect(await scan()).toMatchObject({ laptops: [], unreadable: [], notDownloaded: files(3) });
+  });
+
+  it.each([
+    ['iCloud’s placeholder', renamed((name) => `.${name}.icloud`), 0],
+    ['Nextcloud’s placeholder', renamed((name) => `${name}.nextcloud`), 0],
+    // A scan reads no attachments.
+    ['a read that times out', unreachable, 1],
+  ])('is not restored while the only copy of an attachment shows as %s', async (_how, evict, proposed) => {
+    await o.setUp(1, { choose: false });
+    const lease = await o.attach('Lease', 3_000);
+    await o.choose();
+    const [path] = o.filesIn() as [string];
+    const byHand = o.ana.disk.contentOf((await o.call('backup.save', { path: '/by hand.raftpad' })).path);
+    o.ana = await o.newLaptop();
+    await evict(o.attachmentFiles()[0]!);
+    const { backups, notDownloaded } = await o.call('backup.scan', { path: folder });
+    expect([backups.length, notDownloaded.length]).toEqual([proposed, 1 - proposed]);
+    for (const method of ['backup.inspect', 'backup.restore'] as const)
+      await expect(o.call(method, { path })).rejects.toMatchObject({ code: 'backup-not-downloaded' });
+
+    await o.put(`${folder}/by hand.raftpad`, byHand);
+    expect((await o.call('backup.restore', { path })).missing).toEqual([]);
+    expect(await o.opens(lease.name, o.ana)).toBe(true);
+  });
+
+  it('cannot be told from one that was copied without its base, and the advice covers both', async () => {
+    await o.setUp();
+    await o.write('1');
+    await o.backUp();
+    const path = '/desktop/copy.raftpad';
+    await o.put(path, o.ana.disk.contentOf(o.filesIn().at(-1)!));
+    await expect(o.call('backup.inspect', { path })).rejects.toThrow(/missing. Download or copy its whole folder/);
+  });
+
+  it('is waited for if it has the attachments of a later file of release 0.10', async () => {
+    await o.setUp(1, { choose: false });
+    const { name } = await o.attach('Lease', 3_000);
+    const first = await o.saveChainedFile();
+    await o.ana.member.lifecycle.requireCluster().parts.attachmentStore.remove(name, () => true);
+    const path = await o.saveChainedFile('Office', '2020-01-06_2');
+    await renamed((each) => `.${each}.icloud`)(first);
+    await expect(o.call('backup.inspect', { path })).rejects.toMatchObject({ code: 'backup-not-downloaded' });
   });
 
   it('is noticed among the files of release 0.10', async () => {
@@ -288,14 +351,14 @@ describe('a half-synced folder', () => {
     expect(await o.restore([early.name, late.name])).toMatchObject({ opened: 2, incompleteNotes: [] });
   });
 
-  it('supplies an attachment later that could not be downloaded at first', async () => {
+  it('supplies an attachment later that could not be read at first', async () => {
     await o.setUp(1, { choose: false });
     const lease = await o.attach('Lease', 3_000);
     await o.choose();
     const fresh = await o.newLaptop();
     const open = fresh.disk.open.bind(fresh.disk);
     vi.spyOn(fresh.disk, 'open').mockImplementation((path, access) =>
-      o.attachmentFiles().includes(path) ? Promise.reject(failure('ETIMEDOUT')) : open(path, access),
+      o.attachmentFiles().includes(path) ? Promise.reject(failure('EIO')) : open(path, access),
     );
     const path = await o.proposedOn(fresh);
     expect((await o.call('backup.restore', { path }, fresh)).missing).toEqual(['an attachment of “Lease”']);
@@ -332,6 +395,17 @@ describe('an attachment that is no longer named', () => {
       await o.passDays(1);
     }
     expect(o.attachmentFiles()).toEqual([]);
+  });
+
+  it('is not one that the latest backup names, even if a cloud drive brings back an old mark', async () => {
+    await o.setUp(1, { choose: false });
+    const lease = await o.attach('Lease', 1_000);
+    await o.choose();
+    for (let week = 0; week < 5; week += 1) await o.passDays(7);
+    await o.put(o.attachmentFiles()[0]!.replace('.pdf.age', '.unused-00000001'), new Uint8Array());
+    await o.quit();
+    await o.start();
+    expect((await o.restore([lease.name])).opened).toBe(1);
   });
 
   it('stays for good if it is named again', async () => {

@@ -123,6 +123,25 @@ describe('an encrypted folder', () => {
     expect((await o.call('backup.scan', { path: folder })).backups).toMatchObject([{ hasNewerLocked }]);
   });
 
+  it.each(['saved by hand', 'from release 0.9'])(
+    'takes only the same member’s locked store for newer than a backup %s',
+    async (kind) => {
+      await o.setUp(2, { choose: false });
+      const [ana, bo] = o.office.laptops as [Laptop, Laptop];
+      const path = await o.saveChainedFile();
+      if (kind === 'saved by hand') await ana.disk.rename(path, `${folder}/by hand.raftpad`);
+      const reader = await o.newLaptop();
+      const isOutdatedBy = async (laptop: Laptop): Promise<boolean> => {
+        await o.pass(1_000);
+        o.key = otherBackupKey;
+        await o.choose(laptop);
+        await o.carry(laptop, reader);
+        return (await o.call('backup.scan', { path: folder }, reader)).backups[0]!.hasNewerLocked;
+      };
+      expect([await isOutdatedBy(bo), await isOutdatedBy(ana)]).toEqual([false, true]);
+    },
+  );
+
   it('stays encrypted after a restart, and in another folder unless that is turned off', async () => {
     await o.setUp();
     await o.quit();
@@ -170,7 +189,7 @@ describe('a backup that is saved by hand', () => {
     const fresh = await o.office.addLaptop(FullEndpoint);
     await o.put(path, stored, fresh);
     await expect(o.call('backup.restore', { path }, fresh)).rejects.toMatchObject({ code: 'backup-locked' });
-    await o.call('backup.unlock', { key: `My backup key:\n${backupKey}\nKeep it safe.` }, fresh);
+    await o.call('backup.unlock', { key: `My backup key:\n${backupKey}\n${'Keep it safe. '.repeat(10_000)}` }, fresh);
     expect(await o.call('backup.inspect', { path }, fresh)).toMatchObject({ files: 1, bytes: stored.length });
     await o.call('backup.restore', { path }, fresh);
     expect(await o.opens(lease.name, fresh)).toBe(true);
@@ -188,6 +207,29 @@ describe('a backup that is saved by hand', () => {
     expect([(await o.call('backup.save', { path })).isEncrypted, filesWith('RAFTBKUP')]).toEqual([true, []]);
     const { isEncrypted } = await o.call('backup.save', { path, readable: true });
     expect([isEncrypted, filesWith('RAFTBKUP')]).toEqual([false, [path]]);
+  });
+
+  it('waits for the key, if the app has yet to give it', async () => {
+    await o.setUp(1, { choose: false });
+    const briefing = Promise.withResolvers<void>();
+    o.ana.member.backupKeyring.waitFor(briefing.promise);
+    const saving = o.ana.call('backup.save', { path: '/early.raftpad' });
+    await o.pass(1_000);
+    o.ana.member.automaticBackups.setFolder(null, { key: backupKey });
+    briefing.resolve();
+    expect((await o.office.time.finish(saving)).isEncrypted).toBe(true);
+  });
+
+  it('replaces an empty file, but one with an earlier key only once the member is given that key', async () => {
+    await o.setUp();
+    await o.put(path, new Uint8Array());
+    await o.call('backup.save', { path });
+    await o.encrypt(otherBackupKey);
+    await o.quit();
+    await o.start();
+    await expect(o.call('backup.save', { path })).rejects.toThrow('before a key change');
+    await o.call('backup.unlock', { key: backupKey });
+    expect((await o.call('backup.save', { path })).isEncrypted).toBe(true);
   });
 
   it('fails on a full drive, and leaves the earlier file', async () => {
@@ -246,10 +288,52 @@ describe('the backups that nothing expires', () => {
     await o.encrypt(otherBackupKey);
     await o.quit();
     await o.start();
+    expect(await unused(), 'while it may still be running').toEqual([]);
+    await o.passDays(8);
     expect(await unused()).toMatchObject([{ isOwn: false }]);
     for (let week = 0; week < 7; week += 1) await o.passDays(7);
     expect(o.filesIn()).toEqual(expect.arrayContaining(lost));
     expect(await unused()).toMatchObject([{ isReadable: false, isOwn: false, clusterName: null }]);
+  });
+
+  it('include those of a replaced laptop at once, if the user has said that it is lost', async () => {
+    await o.setUp();
+    const [path] = o.filesIn() as [string];
+    o.ana = await o.newLaptop();
+    await o.call('backup.restore', { path });
+    await o.encrypt(otherBackupKey);
+    await o.call('backup.recover', { path, vouch: true });
+    expect(await unused()).toMatchObject([{ isOwn: false }]);
+  });
+
+  it('never include those of another member that has the same marker, as a copied profile may', async () => {
+    await o.setUp(2, { choose: false });
+    const [ana, bo] = o.office.laptops as [Laptop, Laptop];
+    for (const [laptop, key] of [
+      [ana, backupKey],
+      [bo, otherBackupKey],
+    ] as const) {
+      await o.put(`${folder}/.raftpad-backups-app`, new Uint8Array(), laptop);
+      laptop.member.automaticBackups.setFolder(folder, { marker: 'app', key });
+    }
+    await o.pass(pollMs);
+    await o.carry(bo, ana);
+    expect([o.filesIn().length, await unused()]).toEqual([2, []]);
+    bo.cutPower();
+    await o.pass(20_000);
+    expect(await unused(), 'while it is away').toEqual([]);
+  });
+
+  it('include this laptop’s own from release 0.11 with an earlier key, once it is given that key', async () => {
+    await o.setUp();
+    const label = o.ana.disk.paths().find((path) => /Raftpad .*\/\.raftpad-backups-/.test(path))!;
+    await o.encrypt(otherBackupKey);
+    await o.ana.disk.remove(label);
+    await o.quit();
+    await o.start();
+    expect(await unused()).toEqual([]);
+    await o.call('backup.unlock', { key: backupKey });
+    expect(await unused()).toMatchObject([{ isOwn: true }]);
   });
 
   it('include this laptop’s own with an earlier key, which it no longer knows', async () => {

@@ -51,7 +51,7 @@ describe('a scan of a backup folder', () => {
       backups: [{ file: first, damaged: [second] }],
       unreadable: [],
     });
-    for (const name of [first, second]) fresh.disk.setContent(`${folder}/${name}`, new Uint8Array());
+    for (const name of [first, second]) fresh.disk.setContent(`${folder}/${name}`, new Uint8Array(9));
     expect(await o.call('backup.scan', { path: folder }, fresh)).toMatchObject({
       backups: [],
       unreadable: [first, second],

@@ -10,7 +10,7 @@
   let { choice }: { choice: BackupChoice } = $props();
   const { settings, shell } = useApp();
   const t = $derived(i18n.messages.backupKeys);
-  const { folder, encryption } = $derived(settings.backups);
+  const { folder, encryption, hasKey } = $derived(settings.backups);
   let shownKey = $state<string | null>(null);
 
   async function showKey(): Promise<void> {
@@ -24,17 +24,19 @@
 </script>
 
 <div class="encryption" data-testid="backup-encryption">
-  {#if encryption === 'on'}
-    <span>{t.isEncrypted}</span>
-    <button type="button" class="button" data-testid="show-backup-key" onclick={() => void showKey()}>{t.show}</button>
-  {:else if encryption === 'inherited'}
+  {#if encryption === 'inherited' && folder !== null}
     <span>{t.paused} {t.pausedText}</span>
     <button type="button" class="button" onclick={replaceKey}>{t.replace}</button>
+  {:else if hasKey}
+    <span>{t.isEncrypted}</span>
   {:else}
     <span>{t.isReadable}</span>
     <button type="button" class="button" data-testid="encrypt-backups" onclick={() => void choice.encrypt()}>
       {t.offerAction}
     </button>
+  {/if}
+  {#if hasKey}
+    <button type="button" class="button" data-testid="show-backup-key" onclick={() => void showKey()}>{t.show}</button>
   {/if}
 </div>
 

@@ -1,6 +1,5 @@
 <!-- Asks for the key of encrypted backups. -->
 <script lang="ts">
-  import { maxKeyTextLength } from '../../../../src/api/import-export/backup-key.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { KeyQuestion } from '../../../state/files/backup-keys-state.svelte.ts';
@@ -46,7 +45,6 @@
       id="entered-key"
       class="input"
       rows="3"
-      maxlength={maxKeyTextLength}
       dir="ltr"
       autocomplete="off"
       spellcheck="false"
