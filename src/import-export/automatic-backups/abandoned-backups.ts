@@ -47,7 +47,7 @@ export function isAbandoned(
 function ofSameLaptop(series: SeriesFacts, all: readonly SeriesFacts[]): SeriesFacts[] {
   const ofTag = series.tag === null ? [series] : all.filter(({ tag }) => tag === series.tag);
   const laptops = new Set(ofTag.flatMap(({ laptop }) => laptop ?? []));
-  return all.filter((each) => ofTag.includes(each) || (each.laptop !== null && laptops.has(each.laptop)));
+  return [...ofTag, ...all.filter(({ laptop }) => laptop !== null && laptops.has(laptop))];
 }
 
 /** Someone may only have restored a copy of a colleague's notes, so a laptop gets a week to show that it still runs. */

@@ -3,12 +3,13 @@ import { codecFor, readWithCodec } from '../../../src/lifecycle/backup-format/ba
 import { SimulatedDisk } from '../../../src/virtual/simulated-disk.ts';
 import { backupKey } from '../../support/backup-keys.ts';
 
-const path = '/scan.age';
+const path = '/stick/scan.age';
 const codec = codecFor(backupKey);
 const chunkBytes = 65_536;
 
 async function diskWith(plainBytes: number): Promise<SimulatedDisk> {
   const disk = new SimulatedDisk();
+  await disk.makeDirectory('/stick');
   await using file = await disk.open(path, 'create');
   await codec.write(file, [new Uint8Array(plainBytes)]);
   return disk;

@@ -155,7 +155,8 @@ describe('an attachment that cannot be read on this laptop', () => {
     const { name, note } = await o.attach('Scan', 1_000);
     await revise(note, { from: 0, to: 30, insert: '' });
     o.ana.disk.setContent(fileOnLaptop(name), Buffer.from('A scam'));
-    const path = '/by hand.raftpad';
+    await o.ana.disk.makeDirectory('/desktop');
+    const path = '/desktop/by hand.raftpad';
     await expect(o.call('backup.save', { path })).rejects.toMatchObject({
       code: 'backup-incomplete',
       message: expect.stringContaining('lacks an attachment that is damaged on this laptop'),

@@ -265,7 +265,8 @@ describe('a backup that a cloud drive has not downloaded', () => {
     const lease = await o.attach('Lease', 3_000);
     await o.choose();
     const [path] = o.filesIn() as [string];
-    const byHand = o.ana.disk.contentOf((await o.call('backup.save', { path: '/by hand.raftpad' })).path);
+    await o.ana.disk.makeDirectory('/desktop');
+    const byHand = o.ana.disk.contentOf((await o.call('backup.save', { path: '/desktop/by hand.raftpad' })).path);
     o.ana = await o.newLaptop();
     await evict(o.attachmentFiles()[0]!);
     const { backups, notDownloaded } = await o.call('backup.scan', { path: folder });
@@ -291,7 +292,7 @@ describe('a backup that a cloud drive has not downloaded', () => {
     await o.setUp(1, { choose: false });
     const { name } = await o.attach('Lease', 3_000);
     const first = await o.saveChainedFile();
-    await o.ana.member.lifecycle.requireCluster().parts.attachmentStore.remove(name, () => true);
+    await o.office.time.finish(o.ana.member.lifecycle.requireCluster().parts.attachmentStore.remove(name, () => true));
     const path = await o.saveChainedFile('Office', '2020-01-06_2');
     await renamed((each) => `.${each}.icloud`)(first);
     await expect(o.call('backup.inspect', { path })).rejects.toMatchObject({ code: 'backup-not-downloaded' });

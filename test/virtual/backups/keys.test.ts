@@ -211,12 +211,13 @@ describe('a backup that is saved by hand', () => {
 
   it('waits for the key, if the app has yet to give it', async () => {
     await o.setUp(1, { choose: false });
-    const briefing = Promise.withResolvers<void>();
+    const briefing = Promise.withResolvers<undefined>();
     o.ana.member.backupKeyring.waitFor(briefing.promise);
-    const saving = o.ana.call('backup.save', { path: '/early.raftpad' });
+    await o.ana.disk.makeDirectory(folder);
+    const saving = o.ana.call('backup.save', { path });
     await o.pass(1_000);
     o.ana.member.automaticBackups.setFolder(null, { key: backupKey });
-    briefing.resolve();
+    briefing.resolve(undefined);
     expect((await o.office.time.finish(saving)).isEncrypted).toBe(true);
   });
 
