@@ -67,9 +67,9 @@ export const backups: readonly Regression[] = [
   {
     name: 'The header of an encrypted backup has no size limit',
     commit: 'd3b6d39ed',
-    file: 'src/storage/snapshot/backup-codec.ts',
-    snippet: '!start.includes(headerEnd)',
-    replacement: 'false',
+    file: 'src/lifecycle/backup-format/age-file.ts',
+    snippet: 'Buffer.alloc(maxHeaderBytes)',
+    replacement: 'Buffer.alloc(await file.size())',
     tests: [{ file: 'test/virtual/backups/keys.test.ts', title: 'thousands of recipients' }],
   },
   {
@@ -83,9 +83,9 @@ export const backups: readonly Regression[] = [
   {
     name: 'An automatic backup may expand to any size',
     commit: 'ad09da77e',
-    file: 'src/lifecycle/backup-part.ts',
+    file: 'src/lifecycle/backup-format/backup-part.ts',
     snippet: 'file.plainBytes > maxSnapshotBytes',
     replacement: 'false',
-    tests: [{ file: 'test/lifecycle/backup-part.test.ts' }],
+    tests: [{ file: 'test/lifecycle/backup-format/backup-part.test.ts' }],
   },
 ];
