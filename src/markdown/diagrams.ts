@@ -3,8 +3,10 @@ import type { SyntaxNode } from '@lezer/common';
 import type { TextRange } from '../notes/text/text-range.ts';
 import type { ParsedNote } from './parsed-note.ts';
 
-/** A remark runs from `%%` to the end of its line. The group captures a directive instead, which may span lines. */
-const remarkOrDirective = /(?<![ \t])[ \t]*%%(?:(\{(?:(?!%%)[^])*\}%%)|.*)/g;
+const directive = String.raw`%%\{(?:(?!%%)[^])*\}\s*%%`;
+const quotedLabel = String.raw`(?<=[[({|])"[^"\n]*"(?=[\])}|])`;
+/** A remark runs from `%%` to the end of its line. The group captures what only looks like one: a directive, or a quoted label. */
+const remarkOrLookalike = new RegExp(`(${directive}|${quotedLabel})|(?<![ \\t])[ \\t]*(?!${directive})%%.*`, 'g');
 
 /** Returns a diagram's source without any enclosing quote or list markers, or null if the node is not a diagram. */
 export function diagramSourceOf(node: SyntaxNode, note: ParsedNote): string | null {
@@ -17,15 +19,15 @@ export function diagramSourceOf(node: SyntaxNode, note: ParsedNote): string | nu
 
 /** Keeps the line breaks, so that Mermaid's line numbers stay right. */
 export const withoutDiagramRemarks = (source: string): string =>
-  source.replace(remarkOrDirective, (match, directive?: string) => (directive === undefined ? '' : match));
+  source.replace(remarkOrLookalike, (match, kept?: string) => (kept === undefined ? '' : match));
 
 /** `diagram` is a code block for which `diagramSourceOf` returns a source. */
 export function remarksOfDiagram(diagram: SyntaxNode, note: ParsedNote): TextRange[] {
   const lines = diagram.getChildren('CodeText');
   const from = lines[0]?.from ?? 0;
-  const found = note.slice(from, lines.at(-1)?.to ?? 0).matchAll(remarkOrDirective);
-  return [...found].flatMap(({ 0: remark, 1: directive, index }) =>
-    directive === undefined ? { from: from + index, to: from + index + remark.length } : [],
+  const found = note.slice(from, lines.at(-1)?.to ?? 0).matchAll(remarkOrLookalike);
+  return [...found].flatMap(({ 0: remark, 1: kept, index }) =>
+    kept === undefined ? { from: from + index, to: from + index + remark.length } : [],
   );
 }
 

@@ -158,13 +158,12 @@ export function copyPath(attachment: string, codec: BackupCodec): string {
 
 /** Names with the same content share an ID in a readable store, but each gets a file of its own type. */
 export function hasCopyOf(attachment: string, files: ShelvedFiles | undefined): boolean {
-  return files?.copies.some((path) => hasType(path, attachment)) === true;
-}
-
-/** Whether a copy's name has the attachment's type, whatever a cloud drive has added to it. */
-export function hasType(path: string, attachment: string): boolean {
-  const endings = basename(path).match(/(?<=\.)[0-9a-z]+/g);
-  return endings?.includes(typeOfAttachment(attachment)) === true;
+  const type = typeOfAttachment(attachment);
+  const hasType = (path: string): boolean =>
+    basename(path)
+      .match(/(?<=\.)[0-9a-z]+/g)
+      ?.includes(type) === true;
+  return files?.copies.some(hasType) === true;
 }
 
 export function markPath(id: string, counter: number): string {

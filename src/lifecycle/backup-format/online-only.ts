@@ -29,7 +29,7 @@ export async function ifDownloaded<T>(path: string, files: FileLayer, read: () =
   }
 }
 
-export function isOfflineError(error: unknown): boolean {
+function isOfflineError(error: unknown): boolean {
   return offlineCodes.test(errorCode(error) ?? '');
 }
 

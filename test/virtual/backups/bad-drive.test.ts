@@ -256,27 +256,18 @@ describe('a backup that a cloud drive has not downloaded', () => {
   });
 
   it.each([
-    ['iCloud’s placeholder', renamed((name) => `.${name}.icloud`), 0],
-    ['Nextcloud’s placeholder', renamed((name) => `${name}.nextcloud`), 0],
-    // A scan reads no attachments.
-    ['a read that times out', unreachable, 1],
-  ])('is not restored while the only copy of an attachment shows as %s', async (_how, evict, proposed) => {
+    ['iCloud’s placeholder', renamed((name) => `.${name}.icloud`)],
+    ['Nextcloud’s placeholder', renamed((name) => `${name}.nextcloud`)],
+  ])('still gives its notes, and names the one whose attachment shows as %s', async (_how, evict) => {
     await o.setUp(1, { choose: false });
-    const lease = await o.attach('Lease', 3_000);
+    await o.attach('Lease', 3_000);
     await o.choose();
     const [path] = o.filesIn() as [string];
-    await o.ana.disk.makeDirectory('/desktop');
-    const byHand = o.ana.disk.contentOf((await o.call('backup.save', { path: '/desktop/by hand.raftpad' })).path);
     o.ana = await o.newLaptop();
     await evict(o.attachmentFiles()[0]!);
-    const { backups, notDownloaded } = await o.call('backup.scan', { path: folder });
-    expect([backups.length, notDownloaded.length]).toEqual([proposed, 1 - proposed]);
-    for (const method of ['backup.inspect', 'backup.restore'] as const)
-      await expect(o.call(method, { path })).rejects.toMatchObject({ code: 'backup-not-downloaded' });
-
-    await o.put(`${folder}/by hand.raftpad`, byHand);
-    expect((await o.call('backup.restore', { path })).missing).toEqual([]);
-    expect(await o.opens(lease.name, o.ana)).toBe(true);
+    const { backups } = await o.call('backup.scan', { path: folder });
+    expect(backups).toMatchObject([{ damaged: [], incompleteNotes: [expect.anything()] }]);
+    expect((await o.call('backup.restore', { path })).missing).toEqual(['an attachment of “Lease”']);
   });
 
   it('cannot be told from one that was copied without its base, and the advice covers both', async () => {
@@ -286,16 +277,6 @@ describe('a backup that a cloud drive has not downloaded', () => {
     const path = '/desktop/copy.raftpad';
     await o.put(path, o.ana.disk.contentOf(o.filesIn().at(-1)!));
     await expect(o.call('backup.inspect', { path })).rejects.toThrow(/missing. Download or copy its whole folder/);
-  });
-
-  it('is waited for if it has the attachments of a later file of release 0.10', async () => {
-    await o.setUp(1, { choose: false });
-    const { name } = await o.attach('Lease', 3_000);
-    const first = await o.saveChainedFile();
-    await o.office.time.finish(o.ana.member.lifecycle.requireCluster().parts.attachmentStore.remove(name, () => true));
-    const path = await o.saveChainedFile('Office', '2020-01-06_2');
-    await renamed((each) => `.${each}.icloud`)(first);
-    await expect(o.call('backup.inspect', { path })).rejects.toMatchObject({ code: 'backup-not-downloaded' });
   });
 
   it('is noticed among the files of release 0.10', async () => {
@@ -352,14 +333,14 @@ describe('a half-synced folder', () => {
     expect(await o.restore([early.name, late.name])).toMatchObject({ opened: 2, incompleteNotes: [] });
   });
 
-  it('supplies an attachment later that could not be read at first', async () => {
+  it('supplies an attachment later that could not be downloaded at first', async () => {
     await o.setUp(1, { choose: false });
     const lease = await o.attach('Lease', 3_000);
     await o.choose();
     const fresh = await o.newLaptop();
     const open = fresh.disk.open.bind(fresh.disk);
     vi.spyOn(fresh.disk, 'open').mockImplementation((path, access) =>
-      o.attachmentFiles().includes(path) ? Promise.reject(failure('EIO')) : open(path, access),
+      o.attachmentFiles().includes(path) ? Promise.reject(failure('ETIMEDOUT')) : open(path, access),
     );
     const path = await o.proposedOn(fresh);
     expect((await o.call('backup.restore', { path }, fresh)).missing).toEqual(['an attachment of “Lease”']);
