@@ -6,7 +6,16 @@ import type { TextRange } from '../notes/text/text-range.ts';
 import { diagramRemarksIn } from './diagrams.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
 import { ParsedNote } from './parsed-note.ts';
-import { earliest, findComments, readRemarks, suggestsRemark, titleWithoutRemarks, union } from './remarks.ts';
+import {
+  earliest,
+  findComments,
+  mayHaveRemarks,
+  readRemarks,
+  remarksInLinks,
+  suggestsRemark,
+  titleWithoutRemarks,
+  union,
+} from './remarks.ts';
 
 interface TitledText {
   readonly title: string;
@@ -23,7 +32,10 @@ export interface NoteForOthers extends TitledText {
 }
 
 /** Keeps commented passages in their current wording. Yields after each block. */
-export function* noteForOthers({ title, text }: TitledText): Generator<void, NoteForOthers> {
+export function* noteForOthers({ title, text: source }: TitledText): Generator<void, NoteForOthers> {
+  // These go first, because `readRemarks` would take their marks for unpaired ones.
+  const mayHaveLinkRemarks = source.includes('[[') && mayHaveRemarks(source);
+  const text = without(source, mayHaveLinkRemarks ? remarksInLinks(yield* ParsedNote.inSteps(source)) : []);
   const remarks = yield* readRemarks(text);
   const mayHaveDiagramRemarks = text.includes('%%') && /mermaid/i.test(text);
   const inDiagrams = mayHaveDiagramRemarks ? diagramRemarksIn(yield* ParsedNote.inSteps(text)) : [];
@@ -33,7 +45,7 @@ export function* noteForOthers({ title, text }: TitledText): Generator<void, Not
   return {
     title: shownTitle,
     text: without(text, [...remarks.ranges, ...inDiagrams, ...comments.ranges]),
-    hadRemarks: remarks.ranges.length > 0 || inDiagrams.length > 0 || shownTitle !== title,
+    hadRemarks: remarks.ranges.length > 0 || inDiagrams.length > 0 || text !== source || shownTitle !== title,
     hadComments: comments.ranges.length > 0,
     unclearLine: unclearAt === null ? null : text.slice(0, unclearAt).split('\n').length,
   };
@@ -47,14 +59,15 @@ interface DocumentNote {
 
 /**
  * Parses a note for HTML or Word, which leave out remarks and comments by their nodes. Removes those that have none:
- * remarks in properties, and comments whose paragraph has become code or a formula. With `keepsComments`, such a
+ * remarks in properties and links, and comments whose paragraph has become code or a formula. With `keepsComments`, such a
  * comment stays unless it suggests a remark.
  */
 export function parseForDocument(text: string, keepsComments: boolean): DocumentNote {
   const note = ParsedNote.of(text);
   const properties = frontMatterOf(text);
   // Valid properties are left out whole.
-  const remarks = properties?.syntax === 'broken' ? runToCompletion(readRemarks(properties.source)).ranges : [];
+  const inProperties = properties?.syntax === 'broken' ? runToCompletion(readRemarks(properties.source)).ranges : [];
+  const remarks = [...inProperties, ...remarksInLinks(note)];
   const comments = criticMarksIn(text).filter(
     ({ from, source }) =>
       readComment(source).signature !== null &&

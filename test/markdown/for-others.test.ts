@@ -18,6 +18,8 @@ describe('a note for other people', () => {
     ['{==Rope==}{>>"Rope" → "Cord"<<}', 'Rope', { hadRemarks: false, hadComments: true }],
     ['```mermaid\n%%{init: {}}%%\npie\n  %% b\n```', '```mermaid\n%%{init: {}}%%\npie\n```', { hadRemarks: true }],
     ['`%%a%%`\n\n```c\n%% b %%\n```', '`%%a%%`\n\n```c\n%% b %%\n```', { hadRemarks: false, hadComments: false }],
+    ['See [[Offer %%7%% for Acme]] now.', 'See [[Offer for Acme]] now.', { hadRemarks: true, unclearLine: null }],
+    ['`[[a %%b%%]]`', '`[[a %%b%%]]`', { hadRemarks: false }],
     ['a\n\nb %%c', 'a\n\nb ', { unclearLine: 3 }],
     ['```mermaid\n %%{a} %%\nA["9%% up"] %% "b"\n```', '```mermaid\n %%{a} %%\nA["9%% up"]\n```', { hadRemarks: true }],
     ['```mermaid\nA-->B %% b\n%%{ c\n```', '```mermaid\nA-->B\n```', { hadRemarks: true, unclearLine: null }],
@@ -73,6 +75,7 @@ describe('no format tells other people', () => {
     it.each([
       ['remarks in running text', 'Tents %%secret%% <!-- secret -->'],
       ['a remark in malformed properties', '---\nTents: [1 %%secret%%\n---\n'],
+      ['a remark in the title that a link quotes', '[[Tents %%secret%% 2]] ![[Map <!--secret-->]] [[a|b %%secret%%]]'],
       ['a remark in the description of an image', `![Tents %%secret%%](attachments/${picture.name})`],
       ['a remark in a diagram that is not drawn', '```mermaid\nTents %% secret\n%% secret\n```'],
       ['a remark in a commented passage', `{==Tents %%secret%%==}${comment('Bo', 'Two?')}`],
