@@ -22,7 +22,7 @@ import {
 import type { Plan, RunName, Step } from './plan.ts';
 
 /** The quick run has the cheapest unit tests, up to this share of the recorded cost of all. */
-const quickShare = 0.07;
+const quickShare = 0.03;
 
 const build: Step = { title: 'Build', script: 'build', args: ['--if-needed'] };
 const packaging: Step = { title: 'Package', script: 'package' };
