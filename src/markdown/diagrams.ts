@@ -3,7 +3,7 @@ import type { SyntaxNode } from '@lezer/common';
 import type { TextRange } from '../notes/text/text-range.ts';
 import type { ParsedNote } from './parsed-note.ts';
 
-const directive = String.raw`%%\{(?:(?!%%)[^])*\}\s*%%`;
+const directive = String.raw`%%\{(?:(?!%%)[^])*\}[ \t]*%%`;
 const quotedLabel = String.raw`(?<=[[({|])"[^"\n]*"(?=[\])}|])`;
 /** A remark runs from `%%` to the end of its line. The group captures what only looks like one: a directive, or a quoted label. */
 const remarkOrLookalike = new RegExp(`(${directive}|${quotedLabel})|(?<![ \\t])[ \\t]*(?!${directive})%%.*`, 'g');

@@ -22,6 +22,7 @@ describe('a note for other people', () => {
     ['`[[a %%b%%]]`', '`[[a %%b%%]]`', { hadRemarks: false }],
     ['a\n\nb %%c', 'a\n\nb ', { unclearLine: 3 }],
     ['```mermaid\n %%{a} %%\nA["9%% up"] %% "b"\n```', '```mermaid\n %%{a} %%\nA["9%% up"]\n```', { hadRemarks: true }],
+    ['```mermaid\n%%{a}\n%% b\npie\n```', '```mermaid\npie\n```', { hadRemarks: true }],
     ['```mermaid\nA-->B %% b\n%%{ c\n```', '```mermaid\nA-->B\n```', { hadRemarks: true, unclearLine: null }],
     ['> ```mermaid\n> %%{\n> a\n> }%% %% b\n> ```', '> ```mermaid\n> %%{\n> a\n> }%%\n> ```', { hadRemarks: true }],
   ])('turns %j into %j', (source, text, found) => {
