@@ -8,6 +8,7 @@ import { problemsOf, warningsOf } from '../../../src/api/cluster/condition.ts';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { addressOf, Laptops } from '../../support/members/harness.ts';
 import { expectSameNotes, longTimeout, notesOf, writeNote } from '../../support/members/notes.ts';
+import { waitForStoredCommits } from '../../support/members/stored-commits.ts';
 import { step } from '../../support/story.ts';
 import { isAfter, lastOutdatedRelease } from '../support/release-names.ts';
 import { describeReleases, outdatedReleases, syncingReleases } from './chosen-releases.ts';
@@ -157,6 +158,8 @@ describeReleases(syncingReleases, 'A group that mixes %s with this version', (re
 
     await step('Ana updates while she and Bo have unsent work', async () => {
       await group.settle(...founders);
+      // Bo restarts without a leader, and then only has the text that his disk knows to be committed.
+      await Promise.all(founders.map((name) => waitForStoredCommits(group.on(name))));
       await group.kill('Bo', 'Chen');
       await plan.write('Ana');
       await group.kill('Ana');
